@@ -104,13 +104,15 @@
         <!-- Tests end before the JVM's second compiler has paid for itself. Profiles with long runs leave this empty. -->
         <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
 
-        <!-- JVMs per module. Each has to warm up, so only modules that the rest of the build waits for take more. -->
-        <test.forks.fast>1</test.forks.fast>
-        <test.forks>${test.forks.fast}</test.forks>
+        <!-- For thousands of seeds, it does pay. The launcher explains these options. -->
+        <test.compiler.campaign>-XX:MaxInlineLevel=3 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5 -XX:-BackgroundCompilation</test.compiler.campaign>
 
-        <!-- The JUnit tags that run, and those that do not. See the profile e2e. -->
+        <!-- JVMs per module. Each has to warm up, so the fast tests take only one. -->
+        <test.forks>1</test.forks>
+
+        <!-- The JUnit tags that run, and those that do not. See the profiles ci and e2e. -->
         <test.groups/>
-        <test.excludedGroups>e2e</test.excludedGroups>
+        <test.excludedGroups>slow,e2e</test.excludedGroups>
     </properties>
 
     <dependencyManagement>
@@ -496,15 +498,6 @@
                         <endWithNewline/>
                     </java>
                 </configuration>
-                <executions>
-                    <execution>
-                        <id>layout</id>
-                        <phase>verify</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
 
             <!-- Calls that are forbidden. Each of our own lists is an execution of its own, so that the annotation
@@ -602,12 +595,21 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
                 <forbiddenapis.skip>true</forbiddenapis.skip>
             </properties>
         </profile>
 
-        <!-- -Pe2e: the slow end-to-end tests in place of the others. They start processes, browsers and Maven. -->
+        <!-- -Pci: the tests that the default build leaves out. -->
+        <profile>
+            <id>ci</id>
+            <properties>
+                <test.forks>1.5C</test.forks>
+                <test.groups>slow,e2e</test.groups>
+                <test.excludedGroups/>
+            </properties>
+        </profile>
+
+        <!-- -Pe2e: only the end-to-end tests. They start processes, browsers and Maven. -->
         <profile>
             <id>e2e</id>
             <properties>
@@ -819,16 +821,49 @@
             </properties>
         </profile>
 
-        <!-- Error Prone is part of compilation; its warnings fail the build as javac's do. -->
+        <!-- -Plint: Spotless and Error Prone, whose warnings fail the build as javac's do. -->
         <profile>
-            <id>errorprone</id>
-            <activation>
-                <property>
-                    <name>!quick</name>
-                </property>
-            </activation>
+            <id>lint</id>
             <build>
                 <plugins>
+                    <!-- Error Prone checks only what is compiled, so no classes of an earlier build may remain. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-clean-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>classes</id>
+                                <phase>initialize</phase>
+                                <goals>
+                                    <goal>clean</goal>
+                                </goals>
+                                <configuration>
+                                    <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                                    <filesets>
+                                        <fileset>
+                                            <directory>${project.build.outputDirectory}</directory>
+                                        </fileset>
+                                        <fileset>
+                                            <directory>${project.build.testOutputDirectory}</directory>
+                                        </fileset>
+                                    </filesets>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>layout</id>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-compiler-plugin</artifactId>

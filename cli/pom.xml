@@ -13,7 +13,6 @@
 
     <properties>
         <module.name>dev.seaworthy.cli</module.name>
-        <test.forks.fast>1C</test.forks.fast>
         <!-- A command line speaks on the console. -->
         <rules.console.skip>true</rules.console.skip>
         <notices.phase>none</notices.phase>
@@ -126,6 +125,7 @@
                     <systemPropertyVariables>
                         <!-- The nodes of tests live for seconds, too short for the JVM's second compiler to pay. -->
                         <seaworthy.node.jvm>-XX:TieredStopAtLevel=1</seaworthy.node.jvm>
+                        <seaworthy.campaign.jvm>${test.compiler.campaign}</seaworthy.campaign.jvm>
                         <!-- This very Maven, for tests that build projects as users do: its folder; then whether it is offline,
                              its local repository and its settings. -->
                         <seaworthy.maven>${maven.home}</seaworthy.maven>

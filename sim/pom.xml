@@ -13,7 +13,6 @@
 
     <properties>
         <module.name>dev.seaworthy.sim</module.name>
-        <test.forks.fast>1C</test.forks.fast>
         <rules.determinism.skip>false</rules.determinism.skip>
     </properties>
 
@@ -58,7 +57,7 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
-            <!-- The corpus is a test of every build, and what the profile of that name begins with. -->
+            <!-- The corpus is replayed by CI, and what the profile of that name begins with. -->
             <resource>
                 <directory>src/test/resources</directory>
                 <includes>
@@ -101,6 +100,14 @@
                     <scope>test</scope>
                 </dependency>
             </dependencies>
+        </profile>
+        <profile>
+            <id>ci</id>
+            <properties>
+                <!-- One JVM, so that the seeds of SharedCampaign run once, and the simulator is compiled once. -->
+                <test.forks>1</test.forks>
+                <test.compiler>${test.compiler.campaign}</test.compiler>
+            </properties>
         </profile>
     </profiles>
 </project>

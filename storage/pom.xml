@@ -124,7 +124,7 @@
     </build>
 
     <profiles>
-        <!-- Hundreds of kills, every crash image, every byte: two hours. The default build runs a sample of each.
+        <!-- Hundreds of kills, every crash image, every byte: two hours. CI runs a sample of each.
              ./mvnw verify -pl storage -am -Pstorage-torture -Dtest='dev.seaworthy.storage.contract.*Test'
                  -Dsurefire.failIfNoSpecifiedTests=false -->
         <profile>

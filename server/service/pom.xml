@@ -14,7 +14,6 @@
 
     <properties>
         <module.name>dev.seaworthy.service</module.name>
-        <test.forks.fast>1C</test.forks.fast>
     </properties>
 
     <dependencies>

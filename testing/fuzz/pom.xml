@@ -54,7 +54,7 @@
             <id>fuzz</id>
             <properties>
                 <test.compiler/>
-                <test.forks.fast>1C</test.forks.fast>
+                <test.forks>1C</test.forks>
             </properties>
             <build>
                 <plugins>

@@ -14,7 +14,6 @@
 
     <properties>
         <module.name>dev.seaworthy.junit</module.name>
-        <test.forks.fast>1C</test.forks.fast>
     </properties>
 
     <dependencies>

@@ -7,6 +7,7 @@ import dev.seaworthy.checker.model.Models;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CheckerTest {
@@ -30,6 +31,7 @@ class CheckerTest {
 
     private final History.Builder history = History.builder();
 
+    @Tag("slow")
     @Test
     void resultDoesNotDependOnTheWorkers() {
         for (int seed = 0; seed < 60; seed++) {

@@ -16,6 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Compares the checkers with {@link BruteForce} on small random histories. */
 class DifferentialTest {
@@ -68,6 +69,7 @@ class DifferentialTest {
         }
     }
 
+    @Tag("slow")
     @Property(tries = 4_000, seed = "15", shrinking = ShrinkingMode.OFF)
     void longPrefixDoesNotChangeTheVerdict(@ForAll long seed, @ForAll("languages") String language) {
         History history = corrupted(seed, language);
@@ -78,6 +80,7 @@ class DifferentialTest {
         assertAgrees(expected, longer, model, search.check(longer, model, Budget.GENEROUS));
     }
 
+    @Tag("slow")
     @Property(tries = 3_000, seed = "16", shrinking = ShrinkingMode.OFF)
     void executionOrderOfAnAtomicObjectIsAcceptedAsWitness(@ForAll long seed, @ForAll("languages") String language) {
         RandomHistory random = new RandomHistory(seed, language, 60, 6, false);

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Judges recorded histories of real systems on whose verdicts other checkers agree. The system property
  * {@code seaworthy.histories} names their folder, which has a list {@code verdicts.txt} of lines "path model verdict".
  */
+@Tag("slow")
 class KnownVerdictsTest {
     private static final String PROPERTY = "seaworthy.histories";
 

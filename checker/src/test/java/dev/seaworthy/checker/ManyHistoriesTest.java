@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ class ManyHistoriesTest {
      */
     private final TreeMap<String, Integer> seen = new TreeMap<>();
 
+    @Tag("slow")
     @Test
     void allAlgorithmsAgreeWithTheDefinition() {
         List<String> languages = new ArrayList<>(RandomHistory.LANGUAGES);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.checker.model.Models;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the search with shortcuts, in every part of its result, with the plain search after a check of origins. */
@@ -19,6 +20,7 @@ class SearchShortcutsTest {
             new Budget(500, 500, 8_000),
             new Budget(500, 500, 16_000));
 
+    @Tag("slow")
     @Test
     void shortcutsChangeNoResultUnderAnyLimit() {
         List<String> languages = new ArrayList<>(RandomHistory.OTHERS);

@@ -13,6 +13,7 @@ import dev.seaworthy.sim.scenario.Scenario;
 import io.netty.util.internal.MacAddressUtil;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -104,6 +105,7 @@ class MainTest {
         Shell.run("scenario", "x").expect(2);
     }
 
+    @Tag("slow")
     @Test
     void hashCombinesTheHashesOfItsSeeds() {
         List<String> each = Shell.run("hash", "--seeds", "1..3", "--each")

@@ -9,8 +9,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.campaign.Simulator;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,9 +59,26 @@ public final class Shell {
 
     /** Prepares a command in a new JVM, for tests of signals and the environment. */
     public static ProcessBuilder process(String... arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(
-                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        return processWith("-XX:TieredStopAtLevel=1", arguments);
+    }
+
+    /** Runs thousands of seeds in a new JVM, which has the second compiler that the tests' own JVM lacks. */
+    public static Outcome runCampaign(Path scratch, String... arguments) throws IOException, InterruptedException {
+        Path err = scratch.resolve("err");
+        String options =
+                "-ea -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:disable "
+                        + System.getProperty("seaworthy.campaign.jvm", "");
+        Process process =
+                processWith(options, arguments).redirectError(err.toFile()).start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Outcome(process.waitFor(), out, Files.readString(err));
+    }
+
+    private static ProcessBuilder processWith(String jvmOptions, String... arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(jvmOptions.split(" ")));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
     }

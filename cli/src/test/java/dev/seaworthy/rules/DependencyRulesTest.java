@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the permitted dependencies between modules, and between the packages of the engine and of the command. */
+@Tag("slow")
 class DependencyRulesTest {
     /**
      * What each module may use of ours. A module that is not named here fails {@link #everyModuleHasDependencyRules()}.

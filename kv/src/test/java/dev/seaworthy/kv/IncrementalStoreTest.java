@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Work that is done in steps has the results of work that is done at once. */
@@ -29,6 +30,7 @@ class IncrementalStoreTest {
         return new StoreLimits(KvLimits.REPLY_BYTES_MAX, KvLimits.EXPIRIES_MAX, chunk, batch);
     }
 
+    @Tag("slow")
     @Property(tries = 100)
     void stepsAndCleanupAreInvisible(@ForAll long seed) {
         Random random = new Random(seed);
@@ -199,6 +201,7 @@ class IncrementalStoreTest {
         assertEquals(6, steps(all, new Range(all, 0, 1, Range.Form.KEYS, recent, Range.Order.BY_KEY)));
     }
 
+    @Tag("slow")
     @Property(tries = 100)
     void scanInStepsGivesTheReplyOfAQuery(@ForAll long seed) {
         Random random = new Random(seed);

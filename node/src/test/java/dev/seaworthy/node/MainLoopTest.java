@@ -22,12 +22,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the loop shares its thread. */
 @Timeout(60)
+@Tag("slow")
 class MainLoopTest {
     private static final Member SELF = new Member(1, 10);
 

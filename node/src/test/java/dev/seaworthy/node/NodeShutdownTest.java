@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,7 @@ class NodeShutdownTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void everyFutureCompletesEvenIfTheExecutorIsShutDown() throws Exception {
         Queue<Runnable> dropped = new ConcurrentLinkedQueue<>();

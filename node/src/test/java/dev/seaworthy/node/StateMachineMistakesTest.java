@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -245,6 +246,7 @@ class StateMachineMistakesTest {
         assertTrue(said.contains("a new state machine"), said);
     }
 
+    @Tag("slow")
     @Test
     void exceptionInAGroupOfAHostIsLoggedWithItsStackTrace() throws Exception {
         try (HostCluster hosts = new HostCluster(home, 1, HostOptions.DEFAULT)) {

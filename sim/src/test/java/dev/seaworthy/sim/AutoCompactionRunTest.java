@@ -8,8 +8,10 @@ import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class AutoCompactionRunTest {
     private static final int SEEDS_MAX = 3_000;
 

@@ -3,17 +3,16 @@ package dev.seaworthy.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.sim.campaign.CampaignResult;
-import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.oracle.ghost.Check;
-import dev.seaworthy.sim.scenario.Portfolio;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An exemption that grows, or a generator that changes, must not silence a check unnoticed. */
+@Tag("slow")
 class CaseFloorsTest {
     private static final int SEEDS = 200;
 
@@ -40,10 +39,9 @@ class CaseFloorsTest {
 
     @Test
     void everyCheckJudgesItsShareOfTheDefaultMixture() {
-        RaftSimulator simulator = new RaftSimulator();
-        CampaignResult result = CampaignResult.sum(LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed ->
-                        CampaignResult.ofOne(simulator.run(simulator.scenario(seed, Portfolio.DEFAULT), null), 0))
+        CampaignResult result = CampaignResult.sum(SharedCampaign.runs()
+                .limit(SEEDS)
+                .map(run -> CampaignResult.ofOne(run.result(), 0))
                 .toList());
         assertEquals(List.of(), result.findings());
         SortedMap<String, Long> cases = result.totals().cases();

@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ class NetworkAndClockFaultsTest {
         assertMet("messages_clogged", at(1, FaultKind.CLOG, 2, 1_000, 700));
     }
 
+    @Tag("slow")
     @Test
     void aNarrowLinkDropsMessages() {
         long dropped = 0;
@@ -101,6 +103,7 @@ class NetworkAndClockFaultsTest {
         assertEquals(1, run.faults().get("kill"), "only a process that runs again can be killed");
     }
 
+    @Tag("slow")
     @Test
     void aClockLeapsUnderARunningProcess() {
         for (int id = 1; id <= 8; id++) {
@@ -110,6 +113,7 @@ class NetworkAndClockFaultsTest {
         assertTrue(says("has its clock jump forward"));
     }
 
+    @Tag("slow")
     @Test
     void clockJumpsOnlyWhileTheProcessIsDownIfLeasesAreEnabled() {
         leases = true;
@@ -126,6 +130,7 @@ class NetworkAndClockFaultsTest {
                 run(List.of(at(1, FaultKind.SUSPEND, 1, 1_500, 500))).faults().get("suspend"));
     }
 
+    @Tag("slow")
     @Test
     void aRebootedClockShowsMoreOrLessThanBefore() {
         leases = true;
@@ -162,6 +167,7 @@ class NetworkAndClockFaultsTest {
         assertEquals(1, run.faults().get("crash"));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"SYNC_STARTED", "SYNC_DONE", "LEASE_RENEWED"})
     void faultsAreTriggeredBySyncsAndLeases(TriggerEvent event) {
@@ -176,8 +182,9 @@ class NetworkAndClockFaultsTest {
 
     @Test
     void everyKindOfFaultIsCounted() {
+        RunResult calm = run(List.of());
         for (FaultKind kind : EnumSet.allOf(FaultKind.class)) {
-            assertTrue(run(List.of()).faults().containsKey(kind.name().toLowerCase(Locale.ROOT)));
+            assertTrue(calm.faults().containsKey(kind.name().toLowerCase(Locale.ROOT)));
         }
     }
 

@@ -26,10 +26,10 @@ import dev.seaworthy.sim.narration.QuorumRecount;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecountTest {
-    private static final long SEEDS = 12;
     private static final Configuration THREE =
             new Configuration(List.of(member(1), member(2), member(3)), List.of(), List.of());
     private static final Configuration DEMOTED =
@@ -103,21 +103,20 @@ class RecountTest {
         assertEquals("voters n1 n2 n3", recount.before(1).toString());
     }
 
+    @Tag("slow")
     @Test
     void engineCountsQuorumsCorrectlyInEveryRun() {
         List<QuorumCount> counted = new ArrayList<>();
         int[] leased = new int[1];
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            ScenarioRun.run(ScenarioGenerator.generate(seed, 0), (atNanos, event) -> {
-                if (event instanceof Committed commit && commit.count() != null) {
-                    counted.add(commit.count());
-                } else if (event instanceof ReadConfirmed read && read.count() != null) {
-                    counted.add(read.count());
-                } else if (event instanceof ReadConfirmed read && read.byLease()) {
-                    leased[0]++;
-                }
-            });
-        }
+        SharedCampaign.eventsOfMembers().forEach(event -> {
+            if (event instanceof Committed commit && commit.count() != null) {
+                counted.add(commit.count());
+            } else if (event instanceof ReadConfirmed read && read.count() != null) {
+                counted.add(read.count());
+            } else if (event instanceof ReadConfirmed read && read.byLease()) {
+                leased[0]++;
+            }
+        });
         assertTrue(counted.size() > 100, () -> "" + counted.size());
         assertEquals(
                 List.of(), counted.stream().filter(count -> !count.isQuorum()).toList());

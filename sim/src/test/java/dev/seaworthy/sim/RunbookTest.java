@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The oracles let the operator give up at the heal, so they would not notice a procedure that never gets anywhere. */
+@Tag("slow")
 class RunbookTest {
     @ParameterizedTest
     @CsvSource({"ROLLING_RESTART, asks n3 to restart", "REPLACE_UNREADY, is replaced", "FREE_SPACE, space is freed"})

@@ -6,18 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.seaworthy.sim.event.Lines;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -25,15 +24,13 @@ class ScenarioRunTest {
     private static final Path SCENARIOS =
             Path.of(System.getProperty("seaworthy.home"), "sim/src/test/resources/scenarios");
 
+    @Tag("slow")
     @Test
     void theSameScenarioGivesTheSameRunWhetherOrNotItIsWatched() {
-        for (long seed = 1; seed <= 20; seed++) {
-            Scenario scenario = ScenarioGenerator.generate(seed, 0);
-            List<String> timeline = new ArrayList<>();
-            RunResult watched = ScenarioRun.run(scenario, (Lines) (atNanos, place, what) -> timeline.add(place + what));
-            assertEquals(watched, ScenarioRun.run(scenario, null));
-            assertFalse(timeline.isEmpty());
-        }
+        SharedCampaign.traced().limit(21).forEach(watched -> {
+            assertEquals(watched.result(), ScenarioRun.run(watched.scenario(), null));
+            assertFalse(watched.events().isEmpty());
+        });
     }
 
     @Test
@@ -51,15 +48,20 @@ class ScenarioRunTest {
         assertEquals(ScenarioRun.run(scenario, null), ScenarioRun.run(read, null));
     }
 
+    @Tag("slow")
     @Test
     void stormReachesTheCodeThatItTargets() {
         long elections = 0;
         long commits = 0;
         long operations = 0;
         long crashes = 0;
-        for (long seed = 1; seed <= 60; seed++) {
-            RunResult run = ScenarioRun.run(ScenarioGenerator.generate(seed, 0), null);
-            assertEquals(Optional.empty(), run.violation(), "seed " + seed);
+        List<RunResult> ofMembers = SharedCampaign.runs()
+                .filter(run -> run.scenario().hosts() == null)
+                .limit(60)
+                .map(SharedCampaign.Run::result)
+                .toList();
+        for (RunResult run : ofMembers) {
+            assertEquals(Optional.empty(), run.violation(), "seed " + run.seed());
             elections += run.elections();
             commits += run.commits();
             operations += run.operations();
@@ -72,6 +74,7 @@ class ScenarioRunTest {
     }
 
     /** Each of these scenarios once revealed a bug; see {@code found-bugs.md} and the track record. */
+    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> scenariosThatFoundBugsStayClean() throws IOException {
         try (Stream<Path> files = Files.list(SCENARIOS)) {

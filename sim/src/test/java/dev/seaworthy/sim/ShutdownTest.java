@@ -6,27 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.RunEvent;
-import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ShutdownTest {
-    private static final int SEEDS_MAX = 100;
-
     private final Set<Integer> draining = new HashSet<>();
     private boolean answeredWhileDraining;
 
     @Test
     void memberAnswersCallsWhileItDrainsAndExitsByTheHeal() {
-        for (long seed = 1; seed <= SEEDS_MAX && !answeredWhileDraining; seed++) {
-            Scenario scenario = ScenarioGenerator.generate(seed, 0);
-            if (scenario.server() != null) {
-                draining.clear();
-                ScenarioRun.run(scenario, (atNanos, event) -> onEvent(event, atNanos > scenario.healNanos()));
-            }
-        }
+        SharedCampaign.traced().filter(run -> run.scenario().server() != null).forEach(run -> {
+            draining.clear();
+            run.events()
+                    .forEach(it ->
+                            onEvent(it.event(), it.atNanos() > run.scenario().healNanos()));
+        });
         assertTrue(answeredWhileDraining);
     }
 

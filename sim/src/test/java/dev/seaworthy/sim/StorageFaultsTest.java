@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that each kind of disk damage occurs in a run, is detected, and loses nothing that was acknowledged. */
@@ -35,6 +36,7 @@ class StorageFaultsTest {
     private long watchedFromNanos;
     private long watchedToNanos = Long.MAX_VALUE;
 
+    @Tag("slow")
     @Test
     void anyCorruptionIsDetectedOrRepaired() {
         TreeSet<String> missing = new TreeSet<>(List.of(
@@ -52,6 +54,7 @@ class StorageFaultsTest {
         assertEquals(new TreeSet<>(), missing);
     }
 
+    @Tag("slow")
     @Test
     void aHoleInTheLogIsFound() {
         TreeSet<String> missing = new TreeSet<>(List.of(
@@ -66,6 +69,7 @@ class StorageFaultsTest {
         assertEquals(new TreeSet<>(), missing);
     }
 
+    @Tag("slow")
     @Test
     void aReplicaWhoseDiskFailsHaltsAndComesBack() {
         TreeSet<String> missing = new TreeSet<>(List.of("cannot write", "cannot sync", "HALTS"));
@@ -80,6 +84,7 @@ class StorageFaultsTest {
         assertEquals(7, struck);
     }
 
+    @Tag("slow")
     @Test
     void diskFailureReportedAfterTheHealKeepsNoNodeDown() {
         TreeSet<String> missing = new TreeSet<>(List.of("HALTS"));
@@ -91,6 +96,7 @@ class StorageFaultsTest {
         assertEquals(new TreeSet<>(), missing);
     }
 
+    @Tag("slow")
     @Test
     void aReplicaThatCannotReadWhatItHoldsHaltsAndComesBack() {
         long struck = 0;
@@ -119,6 +125,7 @@ class StorageFaultsTest {
         assertEquals(new TreeSet<>(), missing);
     }
 
+    @Tag("slow")
     @Test
     void aFullDiskTakesNoEntriesUntilThereIsSpace() {
         TreeSet<String> missing = new TreeSet<>(List.of(
@@ -139,6 +146,7 @@ class StorageFaultsTest {
      * damaged. The third node lacks the entry: no node may lead until the first one returns, and the damaged one gives
      * its reason for denying its vote.
      */
+    @Tag("slow")
     @Test
     void noLeaderIsElectedUntilEnoughIntactCopiesReturn() {
         run(List.of());

@@ -3,27 +3,22 @@ package dev.seaworthy.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.sim.event.Lines;
-import dev.seaworthy.sim.scenario.ScenarioGenerator;
-import java.util.ArrayList;
+import dev.seaworthy.sim.event.RunEvent;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that timelines are readable, in runs in which everything happens. */
+@Tag("slow")
 class TimelineTextTest {
-    private static final long SEEDS = 50;
 
     private static final Pattern RECORD = Pattern.compile("\\w\\[\\w+=");
-    private static final List<String> LINES = timelines();
-
-    private static List<String> timelines() {
-        List<String> lines = new ArrayList<>();
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            ScenarioRun.run(ScenarioGenerator.generate(seed, 0), (Lines) (atNanos, place, what) -> lines.add(what));
-        }
-        return lines;
-    }
+    private static final List<String> LINES = SharedCampaign.eventsOfMembers()
+            .map(RunEvent::line)
+            .filter(Objects::nonNull)
+            .toList();
 
     @Test
     void noLineShowsARecord() {

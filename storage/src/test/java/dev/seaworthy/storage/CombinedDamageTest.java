@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Several records of one store are wrong at once, so that one damage can hide the evidence of another. After each batch
  * of a short life, every choice of up to three records is missing, unreadable, or as it was at any earlier time.
  */
+@Tag("slow")
 class CombinedDamageTest {
     private static final int WRONG_RECORDS_MAX = 3;
     private static final byte[] UNREADABLE = {1, 2, 3};

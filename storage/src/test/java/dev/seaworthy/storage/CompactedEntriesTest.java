@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,7 @@ class CompactedEntriesTest {
         assertTrue(Inspector.verify(data).isDamaged());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 20, 32_768 + 6, 100_000})
     void theirDamageInAClosedDatabaseIsReportedButCostsNoOtherEntry(int offset) throws IOException {
@@ -183,6 +185,7 @@ class CompactedEntriesTest {
         flipBit(".sst", size -> size / 40);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theirDamageInATableDoesNotPreventARecovery(boolean rotates) throws IOException {
@@ -195,6 +198,7 @@ class CompactedEntriesTest {
                         .size());
     }
 
+    @Tag("slow")
     @Test
     void rotatingLogGoesOnAfterTheirDamageInATable() throws IOException {
         damageThemInATable(/* rotates= */ true);
@@ -217,6 +221,7 @@ class CompactedEntriesTest {
         assertEquals(List.of(name + ".set-aside"), List.of(snapshots.list()));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void fullDiskGetsTheirSpaceBack(LogStoreKind kind) throws InterruptedException {

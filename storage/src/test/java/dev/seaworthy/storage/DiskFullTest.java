@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class DiskFullTest {
     @TempDir
     private Path root;
 
+    @Tag("slow")
     @Test
     void writerThatFillsTheDiskIsRefusedAndResumesWhenSpaceIsFree() throws Exception {
         // In 12 MiB, tables grow to less than 6 MiB. A running compaction doubles them, and the store requires as much

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * written; LevelDB tries again with the next number.
  */
 @Timeout(120)
+@Tag("slow")
 class HiddenErrorsTest {
     private static final LevelDbOptions SMALL = new LevelDbOptions(64 << 10, 4 << 10, 1 << 20);
     private static final int VALUE_BYTES = 4000;

@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,6 +258,7 @@ class InspectorTest {
         return end;
     }
 
+    @Tag("slow")
     @Test
     void aTemporaryDirectoryThatIsFullOrNotExecutableIsNoObstacle() throws Exception {
         Path unpacked = NativeLibrary.unpack(data.resolve(DataDirectory.NATIVE), true);

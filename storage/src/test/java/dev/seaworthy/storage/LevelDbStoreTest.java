@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -80,6 +81,7 @@ class LevelDbStoreTest {
         LevelDbStore.open(data).close();
     }
 
+    @Tag("slow")
     @Test
     void aDamagedTableIsNeverServed() throws IOException {
         fill(200);

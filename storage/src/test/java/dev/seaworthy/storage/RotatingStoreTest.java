@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class RotatingStoreTest {
         return List.copyOf(new LevelDbSequence(log, LevelDbOptions.DEFAULT, LevelDbStore::open).numbers());
     }
 
+    @Tag("slow")
     @Test
     void holdsWhatAPlainStoreWouldAfterAnyBatchesAndRestarts() {
         Random random = new Random(1);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A process that has no free file descriptor for a while. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "limits file descriptors with ulimit")
+@Tag("slow")
 class ShortageTest {
     @TempDir
     private Path root;

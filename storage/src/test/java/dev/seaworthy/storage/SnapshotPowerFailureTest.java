@@ -16,8 +16,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** The power fails at any step, which loses what no sync has covered. */
+@Tag("slow")
 class SnapshotPowerFailureTest {
     private final MemoryBlobs disk = new MemoryBlobs();
     /** By index: the snapshots that must exist, and the contents of all that may exist. */

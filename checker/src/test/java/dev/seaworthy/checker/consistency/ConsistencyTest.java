@@ -24,6 +24,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Compares the levels with their definitions on small histories. */
 class ConsistencyTest {
@@ -40,6 +41,7 @@ class ConsistencyTest {
                 new Shape(true, 2, 0, true, 3));
     }
 
+    @Tag("slow")
     @Property(tries = 3_000, seed = "31", shrinking = ShrinkingMode.OFF)
     void sequentialConsistencyMatchesItsDefinition(@ForAll long seed, @ForAll("shapes") Shape shape) {
         Model<Object> model = SmallHistory.model(shape);
@@ -61,6 +63,7 @@ class ConsistencyTest {
         assertTrue(hurried.answer() == Answer.UNKNOWN || hurried.answer() == result.answer());
     }
 
+    @Tag("slow")
     @Property(tries = 6_000, seed = "33", shrinking = ShrinkingMode.OFF)
     void sessionGuaranteesMatchTheirDefinitions(@ForAll long seed, @ForAll("shapes") Shape shape) {
         Model<Object> model = SmallHistory.model(shape);

@@ -13,8 +13,10 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Any file is either read and judged, or rejected with a position. */
+@Tag("slow")
 class EdnBrokenInputTest {
     private static final String KEY_VALUE = """
         {:process 0, :type :invoke, :f :put, :key "k", :value "v"}

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Texts longer than the window that is held in memory. */
@@ -43,6 +44,7 @@ class LongTextTest {
         assertEquals(List.of(1, 250_001), List.of(inLine.line(), inLine.column()), inLine.getMessage());
     }
 
+    @Tag("slow")
     @Test
     void millionOperationsAreStreamedWithoutBufferingTheText() throws IOException {
         int operations = 1_000_000;

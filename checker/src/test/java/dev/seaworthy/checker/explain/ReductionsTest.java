@@ -26,6 +26,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Tests what {@link Reductions} guarantee, and how {@link HistoryShrinker} and {@link ShortestPrefix} use them. */
 class ReductionsTest {
@@ -42,6 +43,7 @@ class ReductionsTest {
                 new Shape(true, 1, 2, true, 1));
     }
 
+    @Tag("slow")
     @Property(tries = 12_000, seed = "21", shrinking = ShrinkingMode.OFF)
     void noReductionMakesAGoodHistoryBad(@ForAll long seed, @ForAll("shapes") Shape shape) {
         Model<Object> model = SmallHistory.model(shape);
@@ -109,6 +111,7 @@ class ReductionsTest {
         return known.states().isEmpty() ? part : reductions.from(part, moment, known);
     }
 
+    @Tag("slow")
     @Property(tries = 6_000, seed = "22", shrinking = ShrinkingMode.OFF)
     void reducedHistoryFailsAndIsMinimal(@ForAll long seed, @ForAll("shapes") Shape shape) {
         Model<Object> model = SmallHistory.model(shape);

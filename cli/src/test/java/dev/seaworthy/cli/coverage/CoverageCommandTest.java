@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
 class CoverageCommandTest {
@@ -20,9 +21,11 @@ class CoverageCommandTest {
             Map.of("engine", 86.5, "kv", 90.5, "server", 94.5, "retry", 93.5, "storage", 47.5);
 
     @Test
-    void coverageOfTheDefaultSeedsDoesNotFall() {
-        JsonNode modules =
-                Shell.run("sim", "coverage", "--json").expect(0).json().get("modules");
+    void coverageOfTheDefaultSeedsDoesNotFall(@TempDir Path scratch) throws Exception {
+        JsonNode modules = Shell.runCampaign(scratch, "sim", "coverage", "--json")
+                .expect(0)
+                .json()
+                .get("modules");
         System.out.println("branch coverage: " + modules);
         List<String> fallen = FLOORS.keySet().stream()
                 .filter(name -> percent(modules.get(name)) < FLOORS.get(name))

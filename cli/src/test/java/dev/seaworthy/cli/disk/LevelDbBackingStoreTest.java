@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -58,6 +59,7 @@ class LevelDbBackingStoreTest {
         return disk;
     }
 
+    @Tag("slow")
     @Test
     void afterEveryPowerFailureTheDirectoryHoldsTheBatchesThatSurvive() {
         int torn = 0;

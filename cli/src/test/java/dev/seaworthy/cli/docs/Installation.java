@@ -37,11 +37,12 @@ record Installation(Path home, boolean offline) {
         UserRepository.fill(root, repository, PomPart.version(root));
         script(
                 Files.createDirectory(home.resolve("bin")).resolve("mvn"),
-                "exec '%s/bin/mvn' -B -ntp -Dmaven.repo.local='%s' -Dmaven.repo.local.tail='%s' %s %s \"$@\""
+                "exec '%s/bin/mvn' -B -ntp -Dmaven.repo.local='%s' -Dmaven.repo.local.tail='%s' -DargLine=%s %s %s \"$@\""
                         .formatted(
                                 maven,
                                 repository,
                                 session[1],
+                                SHORT_LIVED,
                                 offline ? "-o" : "",
                                 Files.exists(Path.of(session[2])) ? "-s '" + session[2] + "'" : ""));
 

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * SIGKILL of every node at once, under load, again and again: what was acknowledged is there. Once in every build, a
- * hundred times with {@code -Pkill-all}.
+ * SIGKILL of every node at once, under load, again and again: what was acknowledged is there. Once in CI, a hundred
+ * times with {@code -Pkill-all}.
  */
 @Timeout(value = 3600, unit = TimeUnit.SECONDS)
 @Tag("e2e")

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CostProfileTest {
@@ -40,6 +41,7 @@ class CostProfileTest {
         assertNull(CostProfile.part(new StackTraceElement[0]));
     }
 
+    @Tag("slow")
     @Test
     void theCommandPrintsShares() {
         String out =

@@ -21,6 +21,7 @@ class GroupCommandsTest {
                 .json();
     }
 
+    @Tag("slow")
     @Test
     void hashDoesNotDependOnTheNumberOfThreads() {
         JsonNode result = campaign("1");

@@ -12,6 +12,7 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class ReplayCommandTest {
         assertEquals(expected, json.get("expected").textValue());
     }
 
+    @Tag("slow")
     @Test
     void aReportIsAScenarioToo() throws IOException {
         Path page = folder.resolve("report.html");
@@ -153,6 +155,7 @@ class ReplayCommandTest {
         Shell.run(PLANTED, "shrink", page.toString()).expect(0);
     }
 
+    @Tag("slow")
     @Test
     void aBugOfTheZooIsReplayedWithItsHash() throws IOException {
         Path page = folder.resolve("zoo.html");

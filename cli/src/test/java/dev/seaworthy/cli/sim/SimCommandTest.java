@@ -18,12 +18,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SimCommandTest {
     private static final PlantedSimulator PLANTED = new PlantedSimulator();
 
+    @Tag("slow")
     @Test
     void defaultIsAThousandSeedsFromTheFirst() {
         JsonNode json = Shell.run(PLANTED, "sim", "--json").json();
@@ -33,6 +35,7 @@ class SimCommandTest {
                 json.at("/faults/crash").asLong());
     }
 
+    @Tag("slow")
     @Test
     void cleanSeedsExitWithZeroAndASummary() {
         String out = Shell.run(PLANTED, "sim", "--seeds", "10..1009").expect(0).out();
@@ -78,6 +81,7 @@ class SimCommandTest {
     }
 
     /** The scenario of a seed is the same whichever command is asked, and another one without the options. */
+    @Tag("slow")
     @Test
     void everyCommandUnderstandsThePortfolio(@TempDir Path folder) throws IOException {
         String[] options = {"--profile", "triggered", "--only", "process", "--without", "pause"};
@@ -238,6 +242,7 @@ class SimCommandTest {
         assertTrue(json.get("operationsChecked").asLong() > 10, json::toString);
     }
 
+    @Tag("slow")
     @Test
     void realDirectoriesGiveTheSameTotalsAndExtraStatistics(@TempDir Path folder) throws IOException {
         Path data = folder.resolve("data");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -15,6 +16,7 @@ class ConfigurationChangeTest {
     private static final int NODES = 4;
     private static final int SETS = 1 << NODES;
 
+    @Tag("slow")
     @Test
     void quorumsOfConsecutiveStepsIntersectForAnyChange() {
         int steps = 0;

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongBinaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three replicas with the default limits, of which node 1 leads. The leader gets a command every 50 ms. */
@@ -119,6 +120,7 @@ class SlowLeaderPolicyTest {
         assertLeaderStays();
     }
 
+    @Tag("slow")
     @Test
     void leaderThatCommitsMuchIsBusyAndStays() {
         start(CURRENT);

@@ -11,7 +11,9 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
+@Tag("slow")
 class SortedTreePropertyTest {
     /** Positive numbers are added, negative ones removed. Every intermediate tree is kept and checked at the end. */
     @Property

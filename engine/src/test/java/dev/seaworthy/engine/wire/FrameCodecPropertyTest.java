@@ -15,6 +15,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 class FrameCodecPropertyTest {
@@ -99,6 +100,7 @@ class FrameCodecPropertyTest {
         decodeOrRefuse(garbage);
     }
 
+    @Tag("slow")
     @Property(tries = 5000)
     void garbageWithAValidChecksumThrowsOnlyFrameException(@ForAll("types") byte type, @ForAll("bodies") byte[] body) {
         ByteBuffer frame = ByteBuffer.allocate(FrameCodec.HEAD_BYTES + body.length);

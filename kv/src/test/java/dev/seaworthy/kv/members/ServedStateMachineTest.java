@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ServedStateMachineTest {
@@ -131,6 +132,7 @@ class ServedStateMachineTest {
                 new StateSummary(2, 0, 1, false), StateSummary.read(new ByteArrayInputStream(snapshot.toByteArray())));
     }
 
+    @Tag("slow")
     @Test
     void maximumNumberOfLargestRecordsFitsIntoASnapshot() throws Exception {
         List<String> urls = Collections.nCopies(16, "x".repeat(4096));

@@ -13,10 +13,12 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class CountedTreeTest {
+    @Tag("slow")
     @Property(tries = 300)
     void treeBehavesLikeATreeSetAndOldVersionsStayUnchanged(
             @ForAll long seed, @ForAll @IntRange(min = 3, max = 12) int capacity) {

@@ -10,6 +10,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class PrivateKeysTest {
                 + "\r\n-----END " + label;
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"RSA,2048,26", "EC,256,28", "EC,384,25", "EC,521,25"})
     void traditionalFormatGivesTheSameKey(String algorithm, int bits, int offset) throws Exception {

@@ -21,6 +21,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class KvServerTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void responseBudgetIsReleasedHoweverACallEnds(@TempDir Path home) throws Exception {
         // Some calls get their response budget in time, and others do not.

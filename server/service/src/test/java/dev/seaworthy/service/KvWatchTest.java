@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -240,6 +241,7 @@ class KvWatchTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void watchFailsOverFromAHangingMember() throws Exception {
         script.add(client -> client.onNext(events(false, "a5")));

@@ -13,11 +13,13 @@ import dev.seaworthy.etcd.WatchResponse;
 import io.grpc.stub.BlockingClientCall;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class LargeRevisionWatchTest {
     private static final int KEYS = 26_000;
 

@@ -12,11 +12,13 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Tag("slow")
 class LeaseGrantTest {
     private static final LeaseGrantRequest GRANT =
             LeaseGrantRequest.newBuilder().setTTL(600).build();

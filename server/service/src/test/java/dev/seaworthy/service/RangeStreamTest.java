@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,7 @@ class RangeStreamTest {
         assertRefused(EtcdErrors.COMPACTED, channel, all().setRevision(4));
     }
 
+    @Tag("slow")
     @Test
     void theCallerNeedsPermissionToRead() {
         AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(servers.channel(1));

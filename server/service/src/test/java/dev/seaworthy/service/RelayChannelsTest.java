@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -142,6 +143,7 @@ class RelayChannelsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aConnectionThatHasGoneSilentIsReplaced() throws Exception {
         ServerThreads threads = new ServerThreads(1);

@@ -36,12 +36,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands for the state machine need a role at the time when they are proposed. The user ann has it at first. */
 @Timeout(60)
+@Tag("slow")
 class StateMachineRoleTest {
     private static final String ROLE = "state-machine";
     private static final OpenRequest OPEN = OpenRequest.getDefaultInstance();

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches of clients that have connected before authentication was enabled, and so have no token. */
 @Timeout(60)
+@Tag("slow")
 class WatchLoginTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

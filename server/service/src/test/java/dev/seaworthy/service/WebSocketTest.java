@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class WebSocketTest implements WebSocket.Listener {
         assertTrue(event.matches(pattern), () -> event.substring(0, Math.min(300, event.length())));
     }
 
+    @Tag("slow")
     @Test
     void aWatchHasOneMessagePerRequestAndResponse() throws Exception {
         WebSocket socket = open("/v3/watch");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CampaignTest {
@@ -31,6 +32,7 @@ class CampaignTest {
         assertEquals("{ALL=10, EVEN=2}", totals.faults().toString());
     }
 
+    @Tag("slow")
     @Test
     void theNumberOfThreadsChangesNothingButTime() throws InterruptedException {
         CampaignResult alone = run(new CampaignPlan(7, 3_000, Portfolio.DEFAULT, 1, CampaignPlan.NO_END));
@@ -42,6 +44,7 @@ class CampaignTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void allViolationsAreCountedAndTheLowestSeedsAreKept() throws InterruptedException {
         CampaignResult result = run(new CampaignPlan(1, 2_000, Portfolio.DEFAULT, 2, CampaignPlan.NO_END));

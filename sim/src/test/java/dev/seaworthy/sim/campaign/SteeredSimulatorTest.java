@@ -15,9 +15,11 @@ import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SteeredSimulatorTest {
+    @Tag("slow")
     @Test
     void aSteeredRunIsRepeatedFromItsSeedAndRecipeAlone() {
         SteeredSimulator steering = new SteeredSimulator();
@@ -56,6 +58,7 @@ class SteeredSimulatorTest {
         return count;
     }
 
+    @Tag("slow")
     @Test
     void calmRunsShareTheirFewStatesAndFaultsReachMany() {
         int calm = states(new Portfolio(3, Profile.CALM, Hazards.ALL));
@@ -73,6 +76,7 @@ class SteeredSimulatorTest {
         return states.size();
     }
 
+    @Tag("slow")
     @Test
     void everyRecipeGivesAScenarioWithinItsHazards() {
         Hazards hazards = Hazards.of(List.of(), List.of("disk"));

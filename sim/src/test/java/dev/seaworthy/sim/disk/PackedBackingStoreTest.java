@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PackedBackingStoreTest {
     @Test
     void aSeedIsTheSameRunOnPacks() {

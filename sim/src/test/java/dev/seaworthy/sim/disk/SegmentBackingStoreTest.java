@@ -15,12 +15,14 @@ import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The segment store on simulated files. */
 class SegmentBackingStoreTest {
     private static final SegmentOptions SMALL = new SegmentOptions(4 << 10, 1, 0);
 
+    @Tag("slow")
     @Test
     void aSeedIsTheSameRunOnSegments() {
         for (long seed = 1; seed <= Long.getLong("seaworthy.segments.seeds", 12); seed++) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BreadthFirstSearchTest {
     private static final Set<Reduction> ALL = EnumSet.allOf(Reduction.class);
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "ELECTIONS CRASHES LATE_SYNCS, PowerLost[batches=1]",

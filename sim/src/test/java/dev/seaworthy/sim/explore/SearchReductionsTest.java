@@ -17,12 +17,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reductions save states and lose nothing. Verdicts differ only for broken cores: see the command's test. */
 class SearchReductionsTest {
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "SYMMETRY, 3, 3, ELECTIONS LATE_SYNCS",
@@ -39,12 +41,14 @@ class SearchReductionsTest {
         compare(Searches.bounds(nodes, voters, words), EnumSet.complementOf(EnumSet.of(reduction)));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"3, settled ELECTIONS", "2, ELECTIONS CRASHES LATE_SYNCS", "2, settled leases READS TRANSFERS"})
     void allReductionsTogetherReachTheSameSituationsAsTheUnreducedSearch(int nodes, String words) {
         compare(Searches.bounds(nodes, nodes, words), EnumSet.noneOf(Reduction.class));
     }
 
+    @Tag("slow")
     @Test
     void foldedSyncsReachOnlyWhatSeparateSyncsDo() {
         Bounds bounds = Searches.bounds(3, 3, "ELECTIONS PROPOSALS SNAPSHOTS");

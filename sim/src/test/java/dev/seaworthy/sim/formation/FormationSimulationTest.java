@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the formation under faults. {@code -Dseaworthy.formation.seeds=N} sets the number of seeds. */
 class FormationSimulationTest {
     private static final int SEEDS = Integer.getInteger("seaworthy.formation.seeds", 150);
 
+    @Tag("slow")
     @Test
     void formationIsSafeAndLiveUnderFaults() {
         Set<FormationRun.Probe> missed = EnumSet.allOf(FormationRun.Probe.class);

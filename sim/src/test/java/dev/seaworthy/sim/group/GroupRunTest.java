@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GroupRunTest {
@@ -44,6 +45,7 @@ class GroupRunTest {
 
     private final List<TracedRun.Timed> lines = new ArrayList<>();
 
+    @Tag("slow")
     @Test
     void firstSeedsAreCleanAndReachEveryProbeAndEveryKindOfStep() {
         CampaignResult result = CampaignResult.sum(LongStream.rangeClosed(1, SEEDS)
@@ -56,6 +58,7 @@ class GroupRunTest {
         assertEquals(Kind.values().length + 28, result.totals().faults().size());
     }
 
+    @Tag("slow")
     @Test
     void sameSeedIsTheSameRunWithOrWithoutATimeline() {
         for (long seed = 1; seed <= 3; seed++) {
@@ -113,6 +116,7 @@ class GroupRunTest {
     }
 
     /** A replica that does not know its leader yet would ignore the request, and its group would refuse commands. */
+    @Tag("slow")
     @Test
     void everyTransferToARestartedHostSucceedsAtOnce() {
         for (long downMillis = 3_000; downMillis < 4_000; downMillis += 23) {
@@ -131,6 +135,7 @@ class GroupRunTest {
     }
 
     /** In some of these drills, a lost host returns between the save of a survivor and its restore. */
+    @Tag("slow")
     @Test
     void recoveriesLoseNoWriteOfASurvivorAndHaltNoOldHost() {
         List<String> refusals = new ArrayList<>();
@@ -149,6 +154,7 @@ class GroupRunTest {
     }
 
     /** Some of these faults damage a block that begins with the first key of a replica. */
+    @Tag("slow")
     @Test
     void damagedBlockCostsNoReplicaBeforeIt() {
         List<HostStep> steps = LongStream.rangeClosed(1, 3)

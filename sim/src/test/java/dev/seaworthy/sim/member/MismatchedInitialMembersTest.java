@@ -15,12 +15,14 @@ import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One member of a cluster was formatted as a cluster of its own. As soon as the others reach it, it has to stop
  * answering: otherwise, there would be two answers to one linearizable read.
  */
+@Tag("slow")
 class MismatchedInitialMembersTest {
     private static final long SEEDS = 60;
     private static final long PATIENCE_NANOS = 60_000_000_000L;

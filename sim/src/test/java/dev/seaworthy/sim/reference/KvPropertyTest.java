@@ -32,6 +32,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 class KvPropertyTest {
     @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
@@ -161,6 +162,7 @@ class KvPropertyTest {
         assertArrayEquals(bad, Snapshots.of(machine));
     }
 
+    @Tag("slow")
     @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
     void requestsAndRepliesSurviveARoundTripAndAreRefusedIfTruncated(
             @ForAll("commands") List<KvCommand> commands, @ForAll("queries") List<KvQuery> queries) {
@@ -192,6 +194,7 @@ class KvPropertyTest {
         assertThrows(IllegalArgumentException.class, () -> decoding.of(Arrays.copyOf(bytes, bytes.length + 1)));
     }
 
+    @Tag("slow")
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void noInputStopsTheStoreAndOnlyTheCanonicalEncodingIsDecoded(
             @ForAll("commands") List<KvCommand> commands, @ForAll int position, @ForAll byte damage) {

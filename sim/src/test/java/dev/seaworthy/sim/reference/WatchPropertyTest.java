@@ -31,8 +31,10 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** Watchers of a store that changes, is compacted and restored get what its specification says has happened. */
+@Tag("slow")
 class WatchPropertyTest {
     private static final long HUGE = 1L << 30;
 

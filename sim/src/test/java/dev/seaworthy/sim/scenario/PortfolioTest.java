@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,6 +59,7 @@ class PortfolioTest {
         assertEquals(new TreeSet<>(List.of(profile.word())), names);
     }
 
+    @Tag("slow")
     @Test
     void everyScenarioOfTheCorpusHasDescendantsAndNoneIsItsParent() {
         TreeSet<String> parents = new TreeSet<>();
@@ -75,6 +77,7 @@ class PortfolioTest {
     }
 
     /** Tests every word alone in every profile: exactly the hazards that it names occur. */
+    @Tag("slow")
     @Test
     void onlyAndWithoutFilterAsSpecified() {
         for (Map.Entry<String, Hazards> word : Hazards.words().entrySet()) {
@@ -156,6 +159,7 @@ class PortfolioTest {
         assertTrue(refusal.getMessage().contains(why), refusal::getMessage);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void everyProfileRunsWithoutViolations(Profile profile) {

@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioGeneratorTest {
@@ -33,6 +34,7 @@ class ScenarioGeneratorTest {
         assertSound(scenario);
     }
 
+    @Tag("slow")
     @Test
     void everyScenarioIsSound() {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -40,6 +42,7 @@ class ScenarioGeneratorTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void everySeedHasAScenarioOfGroups() {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -151,6 +154,7 @@ class ScenarioGeneratorTest {
         return value >= min && value <= max;
     }
 
+    @Tag("slow")
     @Test
     void theWholePortfolioOccurs() {
         EnumSet<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
@@ -229,6 +233,7 @@ class ScenarioGeneratorTest {
                 && nodesByMoment.values().stream().anyMatch(crashed -> crashed.size() == scenario.nodes());
     }
 
+    @Tag("slow")
     @Test
     void everyTemplateIsDrawnAndSuitsEveryNumberOfNodes() {
         TreeSet<String> seen = new TreeSet<>();

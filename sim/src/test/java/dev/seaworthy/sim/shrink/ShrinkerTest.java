@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -116,6 +117,7 @@ class ShrinkerTest {
                 runs.run(shrunk.scenario(), null).orElseThrow().signature());
     }
 
+    @Tag("slow")
     @Test
     void explicitOperationsGiveTheSameRun() {
         for (long seed = 1; seed <= 8; seed++) {
@@ -159,6 +161,7 @@ class ShrinkerTest {
         return new PlantedRuns(faults, actions, new TreeSet<>(List.of((long) first, (long) second)), afterHeal);
     }
 
+    @Tag("slow")
     @Test
     void explicitOperationsGiveTheSameRunIfItFailsAfterTheHealWhileClientsAreBusy() {
         Runs runs = (scenario, sink) -> ScenarioRun.run(scenario, sink).violation();

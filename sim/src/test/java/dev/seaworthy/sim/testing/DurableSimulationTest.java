@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class DurableSimulationTest {
         throw new AssertionError("no seed of 100 fails");
     }
 
+    @Tag("slow")
     @Test
     void correctMachinePassesWithAndWithoutAnUpgrade() {
         SimulationResult plain = simulation(Bug.NONE)
@@ -55,6 +57,7 @@ class DurableSimulationTest {
     }
 
     /** The next batch may reach the linked file before the checkpoint is complete, or afterwards. */
+    @Tag("slow")
     @Test
     void linkedCheckpointIsReportedAsLateOrAsChanged() {
         assertEquals(
@@ -76,6 +79,7 @@ class DurableSimulationTest {
                 failure.violation().signature().culprit());
     }
 
+    @Tag("slow")
     @Test
     void failureIsShrunkAndReported() {
         Simulation simulation = simulation(Bug.SYNC_WITHOUT_FLUSH);
@@ -89,6 +93,7 @@ class DurableSimulationTest {
         assertEquals(Optional.empty(), simulation(Bug.NONE).replay(small.scenario()));
     }
 
+    @Tag("slow")
     @Test
     void runsRepeatAlthoughTheBytesAndSizesOfFilesDiffer() {
         AtomicInteger salt = new AtomicInteger();

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GroupSimulationTest {
@@ -25,6 +26,7 @@ class GroupSimulationTest {
                 .seeds(1, 12);
     }
 
+    @Tag("slow")
     @Test
     void correctMachineIsCleanWithTheSameHashOnAnyNumberOfThreads() {
         SimulationResult result = counters(CountingMachine::new).run();
@@ -34,6 +36,7 @@ class GroupSimulationTest {
         assertEquals(result.hash(), counters(CountingMachine::new).jobs(2).run().hash());
     }
 
+    @Tag("slow")
     @Test
     void wrongAnswerIsReportedWithTheStepsThatItNeeds() {
         Supplier<StateMachine> offByOne = () -> new CountingMachine() {
@@ -71,6 +74,7 @@ class GroupSimulationTest {
         assertFalse(failure.toString().contains("restarted"), failure::toString);
     }
 
+    @Tag("slow")
     @Test
     void durableMachineRunsInEveryGroup() {
         SimulationResult result = Credits.checked(
@@ -81,6 +85,7 @@ class GroupSimulationTest {
         assertTrue(result.isClean(), result::toString);
     }
 
+    @Tag("slow")
     @Test
     void databaseWithUnchangedPagesIsClean() {
         byte[] pages = new byte[256 << 10];
@@ -100,6 +105,7 @@ class GroupSimulationTest {
         assertTrue(result.isClean(), result::toString);
     }
 
+    @Tag("slow")
     @Test
     void commandsMayBeAsLargeAsAServerTakes() {
         Supplier<StateMachine> machines = () -> new CountingMachine() {

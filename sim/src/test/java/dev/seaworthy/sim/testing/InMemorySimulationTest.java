@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InMemorySimulationTest {
@@ -75,6 +76,7 @@ class InMemorySimulationTest {
                 : simulation;
     }
 
+    @Tag("slow")
     @Test
     void upgradePassesAndTheWorkloadSeesEventsAndCallsOfBothVersions() {
         TreeSet<String> seen = new TreeSet<>();

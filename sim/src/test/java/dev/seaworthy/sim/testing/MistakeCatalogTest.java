@@ -8,10 +8,12 @@ import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import dev.seaworthy.sim.testing.InMemorySimulationTest.MemoryCredits;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Typical mistakes in state machines. The first failure among the default seeds names the rule and the method. */
+@Tag("slow")
 class MistakeCatalogTest {
     @ParameterizedTest
     @CsvSource({

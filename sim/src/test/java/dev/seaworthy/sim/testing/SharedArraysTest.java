@@ -12,6 +12,7 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** State machines are simulated without sessions, too, which would hide what they do to their commands' bytes. */
@@ -42,6 +43,7 @@ class SharedArraysTest {
                 .seeds(1, 6);
     }
 
+    @Tag("slow")
     @Test
     void wipingACommandIsHarmless() {
         assertEquals(List.of(), counter(WipingMachine::new).run().failures());
@@ -54,6 +56,7 @@ class SharedArraysTest {
         assertEquals("SharedArrays", result.failures().get(0).property());
     }
 
+    @Tag("slow")
     @Test
     void aSoundStateMachineNeedsNoSessions() {
         assertEquals(List.of(), counter(CountingMachine::new).seeds(1, 60).run().failures());

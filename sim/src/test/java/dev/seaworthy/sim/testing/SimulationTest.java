@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulationTest {
     private static final int SEEDS = 20;
 
+    @Tag("slow")
     @Test
     void aSoundStateMachineIsFoundSound() {
         SimulationResult result = counter(CountingMachine::new).run();
@@ -45,6 +47,7 @@ class SimulationTest {
                 () -> result.totals().toString());
     }
 
+    @Tag("slow")
     @Test
     void theSameSimulationGivesTheSameHashOnAnyNumberOfThreads() {
         Simulation simulation = counter(CountingMachine::new).seeds(3, 12);
@@ -55,6 +58,7 @@ class SimulationTest {
         assertNotEquals(alone.hash(), simulation.seeds(3, 11).run().hash());
     }
 
+    @Tag("slow")
     @Test
     void anUpdateThatGetsLostOnRestartIsFoundShrunkAndExplained(@TempDir Path folder) {
         Simulation simulation = counter(ForgetfulMachine::new);
@@ -105,6 +109,7 @@ class SimulationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void unreproducibleFailureIsReportedAsItOccurred() {
         Failure failure = first(counter(ForgetfulMachine::new));
@@ -116,6 +121,7 @@ class SimulationTest {
     }
 
     /** Every machine answers differently, so each run fails the same way but is never the same run. */
+    @Tag("slow")
     @Test
     void nondeterministicShrunkFailureIsReportedWithTheUsualCauses() {
         long[] machines = new long[1];
@@ -222,6 +228,7 @@ class SimulationTest {
                 story);
     }
 
+    @Tag("slow")
     @Test
     void countOfOneUsesTheSingular() {
         Failure failure = first(counter(ForgetfulMachine::new));
@@ -255,6 +262,7 @@ class SimulationTest {
         assertTrue(failure.violation().story().contains("read, answered from index"), failure::toString);
     }
 
+    @Tag("slow")
     @Test
     void aStateMachineThatThrowsIsAFailureOfItsSeed() {
         Failure failure = first(counter(() -> new CountingMachine() {
@@ -271,6 +279,7 @@ class SimulationTest {
         assertTrue(story.contains("UnsupportedOperationException: seven at SimulationTest.java:"), story);
     }
 
+    @Tag("slow")
     @Test
     void aViewThatCanBeWrittenOnlyOnceIsAFailure() {
         Failure once = first(counter(() -> new CountingMachine() {
@@ -381,6 +390,7 @@ class SimulationTest {
         assertThrows(IllegalArgumentException.class, () -> simulation.jobs(0));
     }
 
+    @Tag("slow")
     @Test
     void builtInStoreRunsThroughTheSameApi() {
         Simulation simulation = Simulation.ofStore().seeds(1, 5);

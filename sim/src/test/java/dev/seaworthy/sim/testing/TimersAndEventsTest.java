@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class TimersAndEventsTest {
         return Credits.checked(GroupSimulation.of(() -> new MemoryCredits(bug, 2, 0)));
     }
 
+    @Tag("slow")
     @Test
     void correctMachineIsCleanInManyGroupsWhoseClientsGetItsEvents() {
         AtomicInteger events = new AtomicInteger();
@@ -39,6 +41,7 @@ class TimersAndEventsTest {
         assertTrue(events.get() > 0);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "TIMER_FORGOTTEN, TIMER_NOT_SCHEDULED, apply leaves the timers []",
@@ -65,6 +68,7 @@ class TimersAndEventsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void groupsAreUpgradedInMemoryAndOnDisk() {
         for (GroupSimulation simulation : List.of(
@@ -86,6 +90,7 @@ class TimersAndEventsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void resultNamesTheCallbacksThatNeverRan() {
         Workload reads = turn ->

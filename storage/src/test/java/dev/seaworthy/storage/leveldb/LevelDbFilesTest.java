@@ -29,6 +29,7 @@ import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class LevelDbFilesTest {
         assertNull(LevelDbStore.examine(data).damage());
     }
 
+    @Tag("slow")
     @Test
     void aTornTailIsCutWhereLevelDbRefusesAndExactlyTheBatchesBeforeItAreThere() throws IOException {
         int refused = 0;

@@ -9,6 +9,7 @@ import dev.seaworthy.storage.LogImage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How files in LevelDB's log format are classified after everything that can happen to them. */
@@ -67,6 +68,7 @@ class LevelDbLogScanTest {
         assertEnds(damaged, Ending.DAMAGED, sound, 1);
     }
 
+    @Tag("slow")
     @Test
     void aRecordWhoseEndIsStillZeroIsTorn() {
         LogImage image = new LogImage().add(LogImage.data(1, 500));
@@ -108,6 +110,7 @@ class LevelDbLogScanTest {
         assertEnds(file, Ending.TORN, 0, 0);
     }
 
+    @Tag("slow")
     @Test
     void oneWrongByteAnywhereIsDamageAndNeverATornTail() {
         // The last record ends in many zeros, as torn records do, and fills whole sectors with them.

@@ -23,9 +23,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LevelDbReclaimerTest {
     private static final LevelDbOptions OPTIONS = new LevelDbOptions(512 << 10, 32 << 10, 0);
     private static final int ENTRY_BYTES = 64 << 10;

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -85,6 +86,7 @@ class NativeLibraryTest {
                 .toList();
     }
 
+    @Tag("slow")
     @Test
     void storeOpensWithANoexecTemporaryDirectoryAndLeavesNothingThere() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(root.resolve("tmp"), "size=4m,noexec")) {

@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,7 @@ class ReplicaStorageTest {
     }
 
     /** LevelDB blocks a write indefinitely if it cannot write a table. */
+    @Tag("slow")
     @Test
     void aFailureInTheBackgroundIsReportedAndClosingDoesNotWaitForABlockedWrite() throws InterruptedException {
         store.shut();

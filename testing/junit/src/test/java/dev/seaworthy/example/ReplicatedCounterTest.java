@@ -8,8 +8,10 @@ import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.Workload;
 import java.math.BigInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 
 /** The simulation test of the README. */
+@Tag("slow")
 class ReplicatedCounterTest {
     @SimulationTest(seeds = 50)
     void noIncrementIsLostOrAppliedTwice(Trial trial) {

@@ -8,9 +8,11 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.testing.Failure;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A scenario that release 0.1.0 has saved for the bug of {@link ScoreTable} still catches it. */
+@Tag("slow")
 class SavedScenarioTest {
     @Test
     void itFailsAsThenUntilTheBugIsMended() {

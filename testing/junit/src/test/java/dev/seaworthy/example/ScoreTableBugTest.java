@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the bug described in docs/testers/testing-your-state-machine.md is found and shrunk, and does not occur in
  * the corrected table.
  */
+@Tag("slow")
 class ScoreTableBugTest {
     private static final String RECORDED = "testing/junit/src/test/resources/score-table-failure.txt";
 

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ShardedScoresTest {
     @Test
     void everyShardKeepsItsScores() {

@@ -15,12 +15,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A state machine whose answers depend on the time has a model, too. */
 class TimedModelTest {
     private static final List<String> BANDS = List.of("abba", "queen", "slade");
 
+    @Tag("slow")
     @SimulationTest(seeds = 20)
     void reservationsExpire(Trial trial) {
         trial.run(simulation(Stage::new));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -115,6 +116,7 @@ class SimulationTestTest {
                 message.contains("The scenario is saved in " + folder.resolve("Simulated.aCounter-1.json")), message);
     }
 
+    @Tag("slow")
     @Test
     void failureOfManyGroupsIsSavedAndPassesAfterTheFix() throws IOException {
         broken = true;
@@ -143,6 +145,7 @@ class SimulationTestTest {
         assertTrue(messages.get(messages.size() - 4).contains("-1.json still fails"), messages::toString);
     }
 
+    @Tag("slow")
     @Test
     void savedScenarioPassesOnceTheBugIsFixed() throws IOException {
         broken = true;

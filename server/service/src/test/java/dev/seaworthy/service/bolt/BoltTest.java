@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class BoltTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void damageIsReportedOrHarmless() throws IOException {
         byte[] sound = Files.readAllBytes(written(300, 24));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GatewayJsonTest {
@@ -32,6 +33,7 @@ class GatewayJsonTest {
         return GatewayJson.read(PARSERS, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), form);
     }
 
+    @Tag("slow")
     @Property
     void jsonSurvivesARoundTrip(@ForAll long seed) throws IOException {
         Random random = new Random(seed);

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the alerts and the dashboard use existing metrics. */
@@ -43,6 +44,7 @@ class MonitoringTest {
         assertEquals(alerts, found("(?m)`(Seaworthy\\w+)`(?=(?:[^|\\n]* \\|){3}$)", REMEDIES));
     }
 
+    @Tag("slow")
     @Test
     void alertsFireWhenExpected() throws Exception {
         assumeTrue(

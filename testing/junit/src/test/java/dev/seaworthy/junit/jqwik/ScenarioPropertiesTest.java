@@ -10,6 +10,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** Tests properties that hold for every scenario. */
 class ScenarioPropertiesTest {
@@ -20,6 +21,7 @@ class ScenarioPropertiesTest {
         assertEquals(scenario, ScenarioJson.read(ScenarioJson.write(scenario), "memory"));
     }
 
+    @Tag("slow")
     @Property(tries = 25)
     void theStoreSurvives(@ForAll("storms") Scenario scenario) {
         assertEquals(Optional.empty(), STORE.replay(scenario));
