@@ -29,7 +29,7 @@ import picocli.CommandLine.ParseResult;
 final class PageCommandRunner implements AutoCloseable {
     /** Run in place of what takes too long. */
     static final Map<String, String> SHORTER = Map.ofEntries(
-            Map.entry("sim", "sim --seeds 1..100"),
+            Map.entry("sim --seeds 1..30", "sim --seeds 1..5"),
             Map.entry(
                     "sim --seeds 1..100000 --shard 1/2 --out first",
                     "sim --seeds 1..20 --chunk 5 --shard 1/2 --out first"),
@@ -45,8 +45,6 @@ final class PageCommandRunner implements AutoCloseable {
             Map.entry("cluster --demo", "ClusterCommandTest"),
             Map.entry("torture --time 60s --nodes 5 --seed 4", "TortureCommandTest"),
             Map.entry("torture --zoo read-without-quorum --faults pause,partition", "TortureCommandTest"),
-            // A minute where others work, too; the replay below it shows that this seed fails.
-            Map.entry("shrink 10 --zoo due-snapshot-forgotten", "ShrinkCommandTest"),
             Map.entry(
                     "campaign --master spark://spark.example:7077 --seeds 1..1000000 --out night", "SparkClusterTest"),
             // They need an etcd.
@@ -75,7 +73,7 @@ final class PageCommandRunner implements AutoCloseable {
     static final Map<String, Integer> ENDS = Map.of(
             "explore --zoo 013 --elections 1 --late-syncs 1 -o found.json",
             1,
-            "replay 10 --zoo due-snapshot-forgotten --html report.html",
+            "replay shrunk.json --zoo due-snapshot-forgotten",
             1);
 
     /** What the reader has already. */
