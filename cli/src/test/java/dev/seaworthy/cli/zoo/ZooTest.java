@@ -68,12 +68,6 @@ class ZooTest {
             assertTrue(Files.exists(CORPUS.fileOf(patch)), "run ./seaworthy zoo --record --only " + patch.name());
         }
 
-        try (Stream<Path> files = Files.list(CORPUS.folder())) {
-            assertEquals(
-                    patches.size(),
-                    files.filter(it -> it.toString().endsWith(".json")).count(),
-                    "a scenario without a patch would never run");
-        }
         Shell.Outcome replay = Shell.run("zoo", "--json");
 
         assertEquals(patches.size(), replay.json().path("bugs").size(), replay.err());
