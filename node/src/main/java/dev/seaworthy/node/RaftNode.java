@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -201,7 +202,9 @@ public final class RaftNode implements AutoCloseable {
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
                 new Ports(disk.log(), disk.snapshots(), transport, logged, observer),
                 disk.takeRestored(),
-                channel.service().extensions());
+                wanted.service == null
+                        ? List.of(FeatureNegotiator.withApplicationBits())
+                        : channel.service().extensions());
         channel.attach(inbox, runtime.callbacks());
         links.onConfiguration(replica.core().configuration());
         driver = new ReplicaDriver(replica, channel.service(), transport, observer, turns, wanted.leaseClock == null);

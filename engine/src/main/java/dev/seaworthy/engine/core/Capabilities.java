@@ -7,6 +7,9 @@ package dev.seaworthy.engine.core;
  * if every voter has announced them. Learners and joint configurations are used as long as no member is known to lack
  * support for them. A cluster in the middle of an upgrade therefore behaves like its oldest member, and a permanently
  * lost member does not block membership changes.
+ *
+ * <p>The 16 bits are frozen: newer features get a protocol level instead. On a {@code RaftNode}, all bits outside
+ * {@link #ALL} belong to the application. Their constants here give their meaning on servers and hosts only.
  */
 public final class Capabilities {
     /** What every release supports: elections, replication, and reads on the leader. */

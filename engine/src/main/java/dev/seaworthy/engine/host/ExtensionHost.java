@@ -92,7 +92,7 @@ public final class ExtensionHost {
         return ports.transport().admitsChunk(to, bytes);
     }
 
-    /** Sends a message, which may be lost. The member must have announced a capability for its type. */
+    /** Sends a message, which may be lost. A member that does not know its type refuses it as malformed. */
     public void send(Member to, ExtensionMessage type, Encodable body) {
         byte[] bytes = Encodable.toBytes(out -> {
             out.writeByte(type.code());

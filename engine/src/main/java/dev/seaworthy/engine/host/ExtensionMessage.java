@@ -33,7 +33,11 @@ public enum ExtensionMessage {
     /** A leader asks whether a voter has a better election priority, and could lead. */
     LEADERSHIP_OFFER,
     /** The answer of one that has, and could. */
-    LEADERSHIP_ACCEPTANCE;
+    LEADERSHIP_ACCEPTANCE,
+    /** A replica asks for another's protocol level. */
+    LEVEL_REQUEST,
+    /** That level. */
+    LEVEL_REPLY;
 
     private static final List<ExtensionMessage> BY_CODE = List.of(values());
 

@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
@@ -58,8 +57,7 @@ final class FullDiskPolicy implements ReplicaExtension {
 
     /** To be called before the core learns of it, so that a restricted leader does not try to hand over. */
     void onDiskCondition(DiskCondition condition) {
-        full = condition == DiskCondition.FULL
-                && Capabilities.have(host.replica().capabilities(), Capabilities.FULL_DISK_NOTICES);
+        full = condition == DiskCondition.FULL && host.replica().features().has(ProtocolFeature.FULL_DISK_NOTICES);
         update();
     }
 
@@ -129,7 +127,7 @@ final class FullDiskPolicy implements ReplicaExtension {
         if (isDue
                 && core.role() == RoleName.FOLLOWER
                 && core.leader() != null
-                && core.bothHave(core.leader(), Capabilities.FULL_DISK_NOTICES)) {
+                && host.replica().features().bothHave(core.leader(), ProtocolFeature.FULL_DISK_NOTICES)) {
             reportedFull = full;
             // Less than a heartbeat, or jitter would skip every second one.
             nextNoticeNanos = host.now() + host.limits().heartbeatNanos() / 2;

@@ -67,7 +67,8 @@ final class InputHandler implements Input.Handler {
         }
         ports.observer().onReceived(message);
         effects.onMessage(message);
-        core.onMessage(replica.nowNanos(), message, frame.capabilities());
+        int capabilities = replica.features().onCapabilities(message.from(), frame.capabilities());
+        core.onMessage(replica.nowNanos(), message, capabilities);
         replica.carryOut();
         effects.onInputHandled();
         replica.fullDisks().update();

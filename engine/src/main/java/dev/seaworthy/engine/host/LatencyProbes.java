@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
@@ -112,7 +111,7 @@ final class LatencyProbes implements ReplicaExtension {
         List<Member> voters = core.configuration().members().stream()
                 .filter(it -> !it.equals(core.self())
                         && core.configuration().isVoter(it)
-                        && core.bothHave(it, Capabilities.LATENCY_PROBES))
+                        && host.replica().features().bothHave(it, ProtocolFeature.LATENCY_PROBES))
                 .toList();
         if (core.configuration().isQuorum(voters::contains)) {
             voters.forEach(voter -> askToMeasure(voter, voters));

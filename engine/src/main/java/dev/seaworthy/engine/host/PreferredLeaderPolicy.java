@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
@@ -83,7 +82,7 @@ public final class PreferredLeaderPolicy implements ReplicaExtension {
                 .filter(peer -> peer.matchIndex() >= offeredCommitIndex)
                 .map(PeerStatus::member)
                 .filter(it -> host.core().configuration().voters().contains(it)
-                        && host.core().bothHave(it, Capabilities.LATENCY_PROBES))
+                        && host.replica().features().bothHave(it, ProtocolFeature.LATENCY_PROBES))
                 .toList();
         candidates.keySet().retainAll(voters);
         candidates.values().removeIf(it -> it.lastOffer() < offer);

@@ -47,6 +47,7 @@ public final class Replica {
     private final List<ReplicaExtension> extensions;
     private final ExtensionHost host;
     private final FullDiskPolicy fullDisks;
+    private final FeatureNegotiator features;
     private final SlowLeaderPolicy slowLeaders = new SlowLeaderPolicy();
     private final EffectRunner.Parts parts;
     private final EffectRunner effects;
@@ -67,9 +68,11 @@ public final class Replica {
     /** The same with extensions, which are not part of the supported API. */
     public Replica(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         fullDisks = new FullDiskPolicy(ports.store(), List.copyOf(extensions));
+        features = FeatureNegotiator.among(extensions);
+        // The negotiator is last, so that it sends the requests that the others cause in the same run.
         this.extensions = Stream.concat(
-                        extensions.stream(),
-                        Stream.of(fullDisks, new LatencyProbes(slowLeaders::suspectsLeader), slowLeaders))
+                        extensions.stream().filter(it -> !it.equals(features)),
+                        Stream.of(fullDisks, new LatencyProbes(slowLeaders::suspectsLeader), slowLeaders, features))
                 .toList();
         this.options = options;
         this.ports = ports;
@@ -335,6 +338,10 @@ public final class Replica {
 
     EffectRunner.Parts parts() {
         return parts;
+    }
+
+    FeatureNegotiator features() {
+        return features;
     }
 
     FullDiskPolicy fullDisks() {

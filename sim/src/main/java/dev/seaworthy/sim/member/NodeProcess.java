@@ -9,6 +9,7 @@ import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.MemberHealth;
 import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -130,6 +131,11 @@ final class NodeProcess {
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);
         node.monitor().started(restored, options);
+        if (core == null && node.application() == null && node.isNewest()) {
+            // As a RaftNode: it has the features that the monitor was told of, but does not announce them as bits.
+            options = cluster.options(node.member(), incarnation, node.capabilities());
+            extensions = List.of(FeatureNegotiator.withApplicationBits());
+        }
         Ports ports =
                 new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, node.monitor());
         replica = new Replica(options, ports, restored, extensions);

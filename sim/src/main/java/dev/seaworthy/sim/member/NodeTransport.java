@@ -27,7 +27,9 @@ final class NodeTransport implements Transport {
             ExtensionMessage.DISK_NOTICE,
             ExtensionMessage.LATENCY_PROBE,
             ExtensionMessage.LATENCY_REPLY,
-            ExtensionMessage.LEADER_REPLACED);
+            ExtensionMessage.LEADER_REPLACED,
+            ExtensionMessage.LEVEL_REQUEST,
+            ExtensionMessage.LEVEL_REPLY);
 
     private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)
             implements OutboundFrame {}
