@@ -106,7 +106,8 @@ final class ForwardedReads {
                 .writeLong(timedOutSequence)
                 .writeLong(timedOutNanos)
                 .writeBoolean(askDue)
-                .writeLong(pending.isEmpty() ? 0 : resendNanos)
+                // A time that is left over from an earlier request has no effect.
+                .writeLong(pending.isEmpty() || askDue ? 0 : resendNanos)
                 .writeLong(pending.size());
         for (Pending read : pending) {
             out.writeLong(read.sequence()).writeLong(read.deadlineNanos());

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.core;
 
 import static dev.seaworthy.engine.core.CoreHarness.member;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,6 +50,18 @@ class FollowerReadTest {
         assertEquals(2, node.onlyLeft(Message.ReadIndex.class).sequence());
         node.receive(answer(node, 2));
         assertEquals(2, node.effects(Effect.ReadReady.class).size());
+    }
+
+    @Test
+    void forkBetweenTwoReadsStaysEqualToTheOriginal() {
+        CoreHarness node = follower();
+        node.read();
+        node.flush();
+        node.receive(answer(node, 1));
+        CoreHarness fork = node.fork();
+        node.read();
+        fork.read();
+        assertArrayEquals(node.core.encode(), fork.core.encode());
     }
 
     @Test
