@@ -15,7 +15,6 @@ import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.OwnerMarkers;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StateFolders;
 import dev.seaworthy.storage.StoreException;
@@ -80,8 +79,7 @@ public final class DurableGroups implements GroupApplication.Factory {
      *
      * @param thread runs tasks on the host's thread
      */
-    public record Host(
-            long clusterId, long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
+    public record Host(long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
 
     private final Host host;
     private final Path root;
@@ -211,10 +209,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         DurableEvents events =
                 new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
-        DurableApplication opened =
-                DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
-        OwnerMarkers.markDatabase(folder, host.clusterId(), replica.groupId());
-        return opened;
+        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
     }
 
     @Override

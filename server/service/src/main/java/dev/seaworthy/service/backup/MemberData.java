@@ -9,7 +9,6 @@ import dev.seaworthy.server.recovery.LogReplay;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
-import dev.seaworthy.storage.OwnerMarkers;
 import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -73,7 +72,6 @@ public record MemberData(
                 database.createAt(files.incoming());
                 files.install();
             }
-            OwnerMarkers.mark(draft);
             Directories.rename(draft, data);
         } catch (IOException e) {
             throw new StoreException("no data directory could be made at " + data, e);
