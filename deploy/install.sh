@@ -65,10 +65,12 @@ name=$(ls "$work")
 [ -x "$work/$name/seaworthy" ] && [ -d "$work/$name/lib" ] || fail "$archive does not contain the seaworthy command"
 version=$("$work/$name/seaworthy" --version | head -n 1) && [ -n "$version" ] || fail "the command does not start, see the error above; nothing was installed"
 
-# Nodes may be running from an existing folder, so its files are never changed.
+# Nodes may be running from an existing folder, so the content of its files is never changed.
 if [ -e "$prefix/$name" ]; then
     diff -rq -x cache "$work/$name" "$prefix/$name" >/dev/null \
         || fail "$prefix/$name exists and contains a different build; stop the processes that use it, remove it, and install again"
+    # The installer of 0.4.0 left jars that only their owner could read.
+    chmod -R a+rX "$prefix/$name"
 else
     chmod -R a+rX,go-w "$work/$name"
     mv "$work/$name" "$prefix/$name"

@@ -132,6 +132,14 @@ class InstallTest {
     }
 
     @Test
+    void reinstallingMakesAnEarlierInstallationReadable() throws Exception {
+        install(0, archive);
+        run(0, "chmod", "600", home.resolve("opt/seaworthy-1/README.md"));
+        install(0, archive);
+        assertEquals("", run(0, "find", home.resolve("opt"), "!", "-perm", "-o=r"));
+    }
+
+    @Test
     void aChecksumMayBePastedByHand() throws Exception {
         byte[] sum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
         Files.writeString(
