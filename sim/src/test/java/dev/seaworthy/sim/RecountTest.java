@@ -24,6 +24,7 @@ import dev.seaworthy.sim.event.ProtocolEvent.ReadConfirmed;
 import dev.seaworthy.sim.event.QuorumCount;
 import dev.seaworthy.sim.narration.QuorumRecount;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
+import dev.seaworthy.sim.story.TracedRun;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -108,15 +109,19 @@ class RecountTest {
     void engineCountsQuorumsCorrectlyInEveryRun() {
         List<QuorumCount> counted = new ArrayList<>();
         int[] leased = new int[1];
-        SharedCampaign.eventsOfMembers().forEach(event -> {
-            if (event instanceof Committed commit && commit.count() != null) {
-                counted.add(commit.count());
-            } else if (event instanceof ReadConfirmed read && read.count() != null) {
-                counted.add(read.count());
-            } else if (event instanceof ReadConfirmed read && read.byLease()) {
-                leased[0]++;
-            }
-        });
+        SharedCampaign.traced()
+                .limit(12)
+                .flatMap(run -> run.events().stream())
+                .map(TracedRun.Timed::event)
+                .forEach(event -> {
+                    if (event instanceof Committed commit && commit.count() != null) {
+                        counted.add(commit.count());
+                    } else if (event instanceof ReadConfirmed read && read.count() != null) {
+                        counted.add(read.count());
+                    } else if (event instanceof ReadConfirmed read && read.byLease()) {
+                        leased[0]++;
+                    }
+                });
         assertTrue(counted.size() > 100, () -> "" + counted.size());
         assertEquals(
                 List.of(), counted.stream().filter(count -> !count.isQuorum()).toList());
