@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.storage.DiskFullException;
+import dev.seaworthy.storage.OwnerMarkers;
 import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.platform.OperatingSystem;
@@ -29,6 +30,7 @@ final class DirectoryStartup {
         }
         try {
             RuntimeMarker.claim(path, runtime);
+            OwnerMarkers.mark(path);
             return directory;
         } catch (RuntimeException | Error e) {
             closing.accept(directory);

@@ -223,6 +223,7 @@ public final class DataDirectory implements AutoCloseable {
             throw new StoreException("the data directory " + path + " belongs to " + identity.describe()
                     + ", and not to " + expected.describe() + ": correct the configuration, or name another directory");
         }
+        OwnerMarkers.require(path);
     }
 
     /** Takes ownership of the lock. */

@@ -93,6 +93,7 @@ public final class Inspector {
 
     static <T> T withCopy(LogFolder log, Function<LogFolder, T> reader) {
         Path directory = log.data();
+        OwnerMarkers.require(directory);
         LogStoreKind kind = log.kind();
         Path copy = null;
         try {

@@ -121,6 +121,7 @@ public final class LogMigration {
 
     private static <T> T locked(Path data, Steps<T> steps) {
         StoreIdentity identity = DataDirectory.identityOf(data);
+        OwnerMarkers.require(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {
             FileOwner owner = FileOwner.of(data.resolve(DataDirectory.IDENTITY));

@@ -93,14 +93,14 @@ class OtherRuntimeTest {
     /** With the marker, and then without it. */
     private void assertRefused(String owner, Executable start) throws IOException {
         do {
-            Map<Path, ByteBuffer> before = contents();
+            Map<Path, ByteBuffer> before = contents(data);
             String refusal = assertThrows(StoreException.class, start).getMessage();
             assertTrue(refusal.contains("belongs to a " + owner), refusal);
-            assertEquals(before, contents());
+            assertEquals(before, contents(data));
         } while (Files.deleteIfExists(data.resolve("runtime")));
     }
 
-    private Map<Path, ByteBuffer> contents() throws IOException {
+    static Map<Path, ByteBuffer> contents(Path data) throws IOException {
         Map<Path, ByteBuffer> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(it -> Files.isRegularFile(it) && !it.endsWith("lock"))

@@ -168,7 +168,7 @@ public final class GroupServer implements AutoCloseable {
                 .directory(wanted.directory)
                 .identity(identity.clusterId(), identity.member())
                 .shareSpaceBudget(budget -> space = budget)
-                .applications(thread -> applications(wanted, thread))
+                .applications(thread -> applications(wanted, identity.clusterId(), thread))
                 .options(wanted.options)
                 .listen(wanted.bound(own))
                 .advertised(own.port() == 0 ? null : own)
@@ -183,10 +183,10 @@ public final class GroupServer implements AutoCloseable {
         return builder.start();
     }
 
-    private GroupApplication.Factory applications(GroupServerBuilder wanted, Executor thread) {
+    private GroupApplication.Factory applications(GroupServerBuilder wanted, long clusterId, Executor thread) {
         if (wanted.durable != null) {
             databases = new DurableGroups(
-                    new DurableGroups.Host(wanted.nodeId, wanted.directory, thread, running, meters),
+                    new DurableGroups.Host(clusterId, wanted.nodeId, wanted.directory, thread, running, meters),
                     space,
                     wanted.durable);
             return databases;

@@ -68,11 +68,11 @@ class FirstReleaseTest {
                             .setKey(ByteString.copyFromUtf8("k"))
                             .build());
             assertEquals("", refusalOfAnOlderMember(servers), "every release knows a put");
-            assertEquals(0, snapshots.list().length);
+            assertEquals(0, snapshots.list((in, name) -> !name.endsWith(".owner")).length);
 
             call.accept(servers.channel(1));
             assertEquals("upgrade it", refusalOfAnOlderMember(servers).replaceFirst(".*: ", ""));
-            while (snapshots.list().length == 0) {
+            while (snapshots.list((in, name) -> !name.endsWith(".owner")).length == 0) {
                 Servers.pause();
             }
         }

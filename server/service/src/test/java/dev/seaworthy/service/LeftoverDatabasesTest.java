@@ -28,7 +28,7 @@ class LeftoverDatabasesTest {
     @Test
     void hostThatCannotListItsDatabasesDoesNotStart(@TempDir Path data) throws IOException {
         Files.createFile(data.resolve("state"));
-        DurableGroups.Host host = new DurableGroups.Host(1, data, Runnable::run, null, new Meters());
+        DurableGroups.Host host = new DurableGroups.Host(42, 1, data, Runnable::run, null, new Meters());
 
         StoreException refusal = assertThrows(
                 StoreException.class, () -> new DurableGroups(host, SpaceBudget.unlimited(), groupId -> null));
@@ -45,7 +45,7 @@ class LeftoverDatabasesTest {
         Files.createSymbolicLink(data.resolve("state/7-1.set-aside"), data.resolve("nothing"));
         List<Long> opened = new CopyOnWriteArrayList<>();
         DurableGroups groups = new DurableGroups(
-                new DurableGroups.Host(1, data, Runnable::run, null, new Meters()),
+                new DurableGroups.Host(42, 1, data, Runnable::run, null, new Meters()),
                 SpaceBudget.unlimited(),
                 groupId -> directory -> {
                     opened.add(groupId);

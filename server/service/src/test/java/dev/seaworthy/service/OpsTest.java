@@ -13,6 +13,7 @@ import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ops.OpsOptions;
+import dev.seaworthy.storage.Directories;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
@@ -249,7 +250,7 @@ class OpsTest {
     void aMemberThatHasHaltedDoesNotCountAsAnswering() throws Exception {
         awaitReady(3);
         assertEquals(1, metrics(3).get("seaworthy_node_answers"));
-        Files.delete(servers.data(3).resolve("snapshots"));
+        Directories.delete(servers.data(3).resolve("snapshots"));
         CompletableFuture<?> unused = servers.server(3).takeSnapshot();
         servers.server(3).awaitHalt();
         assertEquals(0, metrics(3).get("seaworthy_node_answers"));

@@ -48,6 +48,7 @@ public final class DurableNode {
     private final ReferenceDatabase reference;
     private final Workspace workspace;
     private final StateDisk disk;
+    private final OwnerOracle owners;
 
     /** The checkpoints that the database has verified, and that have not been used yet. */
     private final TreeSet<Path> verified = new TreeSet<>();
@@ -86,7 +87,8 @@ public final class DurableNode {
         this.host = host;
         this.reference = reference;
         workspace = reference.workspace();
-        disk = new StateDisk(workspace.newDirectory(), () -> host.onEvent(TriggerEvent.CHECKPOINT_INSTALLING));
+        owners = new OwnerOracle(host.id(), workspace.newDirectory(), workspace);
+        disk = new StateDisk(owners.folder(), () -> host.onEvent(TriggerEvent.CHECKPOINT_INSTALLING));
     }
 
     NodeHost host() {
@@ -124,6 +126,7 @@ public final class DurableNode {
                     opening.words());
             throw e;
         }
+        owners.onOpened();
         opening = Opening.OF_CHECKPOINT;
         return application;
     }
@@ -286,6 +289,7 @@ public final class DurableNode {
     /** The database of the machine, which is down, is lost or replaced by an older copy. */
     public void loseFiles(DrawSequence draws) {
         Copy copy = copies.peek();
+        owners.mix(syncedIndex % 2 == 0);
         wipe();
         if (copy != null && draws.percent(70)) {
             FileImage files = FileImage.EMPTY.with(StateDisk.CURRENT, copy.files());

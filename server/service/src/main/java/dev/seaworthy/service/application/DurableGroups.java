@@ -20,6 +20,7 @@ import dev.seaworthy.storage.StateFolders;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.concurrent.LaneThreads;
+import dev.seaworthy.storage.owner.FolderOwner;
 import dev.seaworthy.storage.state.StateDirectory;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
@@ -79,7 +80,8 @@ public final class DurableGroups implements GroupApplication.Factory {
      *
      * @param thread runs tasks on the host's thread
      */
-    public record Host(long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
+    public record Host(
+            long clusterId, long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
 
     private final Host host;
     private final Path root;
@@ -209,7 +211,10 @@ public final class DurableGroups implements GroupApplication.Factory {
         DurableEvents events =
                 new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
-        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
+        DurableApplication opened =
+                DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
+        FolderOwner.ofGroup(host.clusterId(), replica.groupId()).mark(folder);
+        return opened;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.DirectoryLock;
+import dev.seaworthy.storage.OwnerMarkers;
 import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -67,6 +68,7 @@ public final class DurableRuntime implements AutoCloseable {
         lock = DirectoryLock.acquire(data);
         try {
             RuntimeMarker.require(data, RuntimeMarker.SERVER);
+            OwnerMarkers.require(data);
             database.open(
                     Runnable::run,
                     () -> DurableApplication.open(

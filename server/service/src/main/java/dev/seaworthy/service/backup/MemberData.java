@@ -9,6 +9,7 @@ import dev.seaworthy.server.recovery.LogReplay;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.OwnerMarkers;
 import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -72,6 +73,7 @@ public record MemberData(
                 database.createAt(files.incoming());
                 files.install();
             }
+            OwnerMarkers.mark(draft);
             Directories.rename(draft, data);
         } catch (IOException e) {
             throw new StoreException("no data directory could be made at " + data, e);
