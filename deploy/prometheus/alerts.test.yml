@@ -108,3 +108,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="SeaworthyGroupsWithoutLeader"}', value: 2}
           - {labels: '{alertname="SeaworthyGroupsDegraded"}', value: 2}
+
+  - name: a divergence alerts at once and only once, and a stall when it has lasted
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_raft_divergence{job="seaworthy",instance="n1",replica="3",kind="state"}', values: "1x5"}
+      - {series: 'seaworthy_raft_divergence{job="seaworthy",instance="n2",replica="3",kind="state"}', values: "1x5"}
+      - {series: 'seaworthy_raft_divergence{job="seaworthy",instance="n1",replica="2",kind="results"}', values: "1x5"}
+      - {series: 'seaworthy_raft_stalled{job="seaworthy",instance="n1"}', values: "1x5"}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 0m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyStateDiverged"}', value: 1}
+          - {labels: '{alertname="SeaworthyResultsDiverged"}', value: 1}
+      - expr: count(ALERTS{alertstate="firing",alertname="SeaworthyReplicaStalled"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{}', value: 1}

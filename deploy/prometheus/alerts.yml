@@ -126,6 +126,31 @@ groups:
           summary: "{{ $labels.instance }}: its disk has lost what it had acknowledged"
           description: The leader gives it back what is missing, and until then it does not vote. Replace the disk.
 
+      - alert: SeaworthyStateDiverged
+        expr: max by (cluster, group, replica, entries, verdict) (seaworthy_raft_divergence{job="seaworthy",kind="state"})
+        labels:
+          severity: critical
+        annotations:
+          summary: "node {{ $labels.replica }} has another state in group {{ $labels.group }}: {{ $labels.verdict }}"
+          description: The cause is in entries {{ $labels.entries }}. Correct the state machine, and replace the replica.
+
+      - alert: SeaworthyResultsDiverged
+        expr: max by (cluster, group, replica, entries, verdict) (seaworthy_raft_divergence{job="seaworthy",kind="results"})
+        labels:
+          severity: warning
+        annotations:
+          summary: "node {{ $labels.replica }} has other results in group {{ $labels.group }}: {{ $labels.verdict }}"
+          description: The cause is in entries {{ $labels.entries }}. Correct the state machine, and replace the replica.
+
+      - alert: SeaworthyReplicaStalled
+        expr: seaworthy_raft_stalled{job="seaworthy"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} does not apply the entries that are committed"
+          description: Unless it is receiving a snapshot, check its disk, its state machine, and its links in both directions.
+
       - alert: SeaworthyCertificateExpires
         expr: 0 < seaworthy_certificate_expiry_timestamp_seconds{job="seaworthy"} < time() + 14 * 86400
         labels:

@@ -71,15 +71,17 @@ class DependencyRulesTest {
             entry("entry", Set.of("core")),
             entry("formation", Set.of("core")),
             entry("wire", Set.of("core", "entry")),
-            entry("host", Set.of("core", "entry", "wire")),
+            entry("condition", Set.of("core")),
+            entry("host", Set.of("core", "entry", "wire", "condition")),
+            entry("digest", Set.of("core", "entry", "condition", "host", "session")),
             entry("session", Set.of("core", "entry", "host")),
             entry("machine", Set.of("host")),
-            entry("application", Set.of("core", "entry", "host", "session", "machine", "group")),
-            entry("durable", Set.of("core", "entry", "host", "session", "machine", "application")),
+            entry("application", Set.of("core", "entry", "host", "session", "machine", "group", "digest")),
+            entry("durable", Set.of("core", "entry", "host", "session", "machine", "application", "digest")),
             entry("catalog", Set.of("core", "entry", "host")),
-            entry("group", Set.of("core", "entry", "wire", "host", "catalog")),
+            entry("group", Set.of("core", "entry", "wire", "host", "catalog", "condition", "digest")),
             entry("link", Set.of("wire", "host", "group")),
-            entry("health", Set.of("core", "host", "group")),
+            entry("health", Set.of("core", "condition", "host", "group")),
             entry("trace", Set.of("core", "entry", "host")));
 
     /** What each package of the command may use of the command; the entry point uses all, and none uses it. */

@@ -18,6 +18,9 @@ public final class AuthState {
     private final SortedTree<String, User> users;
     private final SortedTree<String, Role> roles;
 
+    /** Null until a digest needs it. */
+    private volatile byte[] encoded;
+
     public AuthState(
             boolean enabled,
             long revision,
@@ -242,6 +245,12 @@ public final class AuthState {
 
     /** Adds this to the digest of something larger, which does not change as long as there was never a user. */
     Digest addTo(Digest larger) {
-        return isUsed() ? new Digest(larger.high(), larger.low()).add(AuthCodec.encode(this)) : larger;
+        if (!isUsed()) {
+            return larger;
+        }
+        if (encoded == null) {
+            encoded = AuthCodec.encode(this);
+        }
+        return new Digest(larger.high(), larger.low()).add(encoded);
     }
 }

@@ -68,7 +68,10 @@ public final class StoreView {
         Versions totals = new Versions(
                 revision(), compacted(), eventsSince(), null, versions.liveTotals(), null, versions.pastTotals());
         return new StoreView(
-                totals, new LeaseTable(hasLeases(), leases.byId(), leases.byDeadline(), null), auth, limits);
+                totals,
+                new LeaseTable(hasLeases(), leases.byId(), leases.byDeadline(), null, leases.totals()),
+                auth,
+                limits);
     }
 
     /**

@@ -63,7 +63,8 @@ final class HostEvents implements HostObserver {
                     stored.verdict(),
                     stored.evidence());
         }
-        return ReplicaObserver.NONE;
+        return new ConditionLog(
+                "host " + self.nodeId() + ", group " + stored.id().groupId());
     }
 
     @Override
@@ -81,11 +82,14 @@ final class HostEvents implements HostObserver {
     public void onHalted(ReplicaId id, HaltCode code, String evidence) {
         callbacks.add(() -> listener.onGroupHalted(id.groupId(), new NodeHalt(code, evidence)));
         LOG.error(
-                "host {}: group {} halts, {}: {}. Fix the cause and restart the host, or move the group off it",
+                "host {}: group {} halts, {}: {}. {}",
                 self.nodeId(),
                 id.groupId(),
                 code,
-                evidence);
+                evidence,
+                code == HaltCode.DIVERGED
+                        ? "Move the group off this host"
+                        : "Fix the cause and restart the host, or move the group off it");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Calls the user's state machine and logs its faults for its developer: exceptions with their stack trace, and calls
  * that block the replica's message processing for longer than a heartbeat.
  */
-final class LoggedStateMachine implements StateMachine, IncrementalWork {
+final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestSource.Provider {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedStateMachine.class);
 
     private final String name;
@@ -165,6 +166,11 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork {
     @Override
     public SnapshotLoader snapshotLoader() {
         return work.snapshotLoader();
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        return DigestSource.of(inner);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
@@ -32,6 +33,15 @@ public interface NodeListener {
 
     /** The condition of the log's disk has changed. It is assumed to be {@link DiskCondition#OK} at first. */
     default void onDisk(DiskCondition condition) {}
+
+    /**
+     * The node has become {@linkplain dev.seaworthy.engine.condition.ReplicaCondition#stalled stalled}, or applies
+     * entries again.
+     */
+    default void onStalled(boolean stalled) {}
+
+    /** The node has learned that a member, possibly this one, differs from others. */
+    default void onDivergence(Divergence divergence) {}
 
     /** The replica has halted; the node then stops by itself. */
     default void onHalt(NodeHalt halt) {}

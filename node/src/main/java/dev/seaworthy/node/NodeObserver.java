@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Effect;
@@ -30,6 +31,7 @@ final class NodeObserver implements ReplicaObserver {
     private final Links links;
     private final Counters counters = new Counters();
     private final ElectionDiagnostics elections;
+    private final ConditionLog conditions;
     private RoleName role;
     private long term;
     private boolean wasMember;
@@ -52,6 +54,7 @@ final class NodeObserver implements ReplicaObserver {
         this.next = next;
         this.listener = listener;
         this.callbacks = callbacks;
+        conditions = new ConditionLog("node " + nodeId);
         elections = new ElectionDiagnostics(System::nanoTime, text -> LOG.info("node {}: {}", nodeId, text));
     }
 
@@ -177,6 +180,26 @@ final class NodeObserver implements ReplicaObserver {
     public void onRefused(Reason reason) {
         counters.onRefused(reason);
         next.onRefused(reason);
+    }
+
+    @Override
+    public void onStalled(boolean stalled) {
+        conditions.onStalled(stalled);
+        callbacks.add(() -> listener.onStalled(stalled));
+        next.onStalled(stalled);
+    }
+
+    @Override
+    public void onDivergence(Divergence divergence) {
+        conditions.onDivergence(divergence);
+        callbacks.add(() -> listener.onDivergence(divergence));
+        next.onDivergence(divergence);
+    }
+
+    @Override
+    public void onRollback(String evidence) {
+        conditions.onRollback(evidence);
+        next.onRollback(evidence);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.trace.Counters;
 import dev.seaworthy.node.transport.TransportStatus;
@@ -18,6 +19,7 @@ import dev.seaworthy.storage.thread.StorageStatistics;
  * @param counters what has happened since the node started, by cause; a copy that no longer changes
  * @param running whether the loop is running
  * @param halt why the replica halted, or null if it has not
+ * @param condition whether it is stalled, and which members differ
  */
 public record NodeStatus(
         Status replica,
@@ -29,4 +31,31 @@ public record NodeStatus(
         StorageStatistics storage,
         Counters counters,
         boolean running,
-        NodeHalt halt) {}
+        NodeHalt halt,
+        ReplicaCondition condition) {
+    /** Creates a status with the normal condition. */
+    public NodeStatus(
+            Status replica,
+            long appliedIndex,
+            long refusedFrames,
+            int proposalsWaiting,
+            int readsWaiting,
+            TransportStatus transport,
+            StorageStatistics storage,
+            Counters counters,
+            boolean running,
+            NodeHalt halt) {
+        this(
+                replica,
+                appliedIndex,
+                refusedFrames,
+                proposalsWaiting,
+                readsWaiting,
+                transport,
+                storage,
+                counters,
+                running,
+                halt,
+                ReplicaCondition.NORMAL);
+    }
+}

@@ -112,7 +112,8 @@ public final class RaftHost implements AutoCloseable {
                     wanted.applications.apply(this::execute),
                     wanted.options.limits().heartbeatNanos());
             HostPorts ports = new HostPorts(disk.storage(), opened.bundles(), applications, events);
-            driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
+            driver = new HostDriver(
+                    new GroupHost(self, new SecureRandom().nextLong(), wanted.options, wanted.digests, ports), events);
             runtime.start(transport, driver, new Shutdown());
         } catch (IOException | RuntimeException | Error e) {
             if (opened != null) {

@@ -1,6 +1,8 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.StateMachine;
@@ -33,6 +35,7 @@ public final class RaftHostBuilder {
     Function<Executor, GroupApplication.Factory> applications;
     String runtime;
     HostOptions options = HostOptions.DEFAULT;
+    DigestOptions digests = DigestOptions.DEFAULT;
     HostPort listen = HostPort.anyLoopback();
     HostPort advertised;
     Map<Long, HostPort> addresses = Map.of();
@@ -99,6 +102,15 @@ public final class RaftHostBuilder {
      */
     public RaftHostBuilder shareSpaceBudget(Consumer<SpaceBudget> writer) {
         budgetListener = Objects.requireNonNull(writer, "writer");
+        return this;
+    }
+
+    /**
+     * What a replica of this host does when it differs from the majority; {@link DivergencePolicy#HALT_ON_STATE} by
+     * default.
+     */
+    public RaftHostBuilder divergencePolicy(DivergencePolicy policy) {
+        digests = digests.withPolicy(policy);
         return this;
     }
 

@@ -7,6 +7,8 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -203,7 +205,9 @@ public final class RaftNode implements AutoCloseable {
                 new Ports(disk.log(), disk.snapshots(), transport, logged, observer),
                 disk.takeRestored(),
                 wanted.service == null
-                        ? List.of(FeatureNegotiator.withApplicationBits())
+                        ? DigestChecker.addTo(
+                                List.of(FeatureNegotiator.withApplicationBits()),
+                                DigestChecker.of(DigestSource.of(stateMachine), wanted.digests))
                         : channel.service().extensions());
         channel.attach(inbox, runtime.callbacks());
         links.onConfiguration(replica.core().configuration());
@@ -402,7 +406,8 @@ public final class RaftNode implements AutoCloseable {
                 disk.statistics(),
                 observer.copyCounters(),
                 running,
-                observer.halt());
+                observer.halt(),
+                replica.condition());
     }
 
     /**

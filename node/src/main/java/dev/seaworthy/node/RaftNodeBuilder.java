@@ -1,10 +1,12 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.StateMachine;
@@ -60,6 +62,7 @@ public final class RaftNodeBuilder {
     private Limits limits;
     ClockBound leaseClock;
     int electionPriority;
+    DigestOptions digests = DigestOptions.DEFAULT;
     private int ofStateMachine;
     IntSupplier required = () -> Capabilities.NONE;
     int snapshotEntries = 100_000;
@@ -353,6 +356,12 @@ public final class RaftNodeBuilder {
      */
     public RaftNodeBuilder shareSpaceBudget(Consumer<SpaceBudget> writer) {
         budgetListener = Objects.requireNonNull(writer, "writer");
+        return this;
+    }
+
+    /** What this node does when it differs from the majority; {@link DivergencePolicy#HALT_ON_STATE} by default. */
+    public RaftNodeBuilder divergencePolicy(DivergencePolicy policy) {
+        digests = digests.withPolicy(policy);
         return this;
     }
 

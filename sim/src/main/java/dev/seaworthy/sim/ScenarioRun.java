@@ -103,7 +103,7 @@ public final class ScenarioRun {
     public RunResult run() {
         try {
             cluster.start();
-            while (!cluster.isFinished() && world.violation() == null) {
+            while ((!cluster.isFinished() || world.awaitsChecks()) && world.violation() == null) {
                 step();
             }
             if (world.violation() == null) {

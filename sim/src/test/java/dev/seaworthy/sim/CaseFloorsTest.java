@@ -23,6 +23,7 @@ class CaseFloorsTest {
             case LEADER_ELECTED -> 46;
             case REPLICATION_PROGRESSES -> 37;
             case HEALTH_IS_TRUE -> 44;
+            case DIVERGENCE_IS_REPORTED -> 15;
             case DISK_IS_BOUNDED -> 40;
             case UNKNOWN_IS_EXPLAINED -> 15;
             case ACCESS_DENIED_RIGHTLY -> 2;

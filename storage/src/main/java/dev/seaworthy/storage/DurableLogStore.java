@@ -249,7 +249,9 @@ public final class DurableLogStore implements AutoCloseable {
     private void takeRights(HardState next) {
         if (next != null) {
             HardState stored = hardState.state();
-            HardState bound = new HardState(next.term(), next.votedFor(), next.incarnation(), stored.recovering());
+            boolean recovering = stored.recovering() || next.incarnation() > stored.incarnation();
+            HardState bound =
+                    new HardState(next.term(), next.votedFor(), next.incarnation(), recovering, next.diverged());
             if (!bound.equals(stored)) {
                 hardState.save(bound);
             }

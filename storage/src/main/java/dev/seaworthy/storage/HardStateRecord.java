@@ -16,7 +16,7 @@ import dev.seaworthy.storage.codec.SlotRecord;
  *   17..24  the node voted for in that term, {@link HardState#NOBODY} for none
  *   25..32  the disk of that node, 0 for none
  *   33..40  incarnation
- *   41      1 while recovering, else 0
+ *   41      flags: 1 while recovering, 2 if diverged
  *   42..45  CRC32C over the letter H and all of the above
  * </pre>
  *
@@ -35,7 +35,9 @@ public record HardStateRecord(long sequence, HardState state) {
     private static final int NODE_AT = 17;
     private static final int DISK_AT = 25;
     private static final int INCARNATION_AT = 33;
-    private static final int RECOVERING_AT = 41;
+    private static final int FLAGS_AT = 41;
+    private static final int RECOVERING = 1;
+    private static final int DIVERGED = 2;
 
     /** Encodes this record as the content of a slot. */
     public byte[] encode() {
@@ -49,7 +51,7 @@ public record HardStateRecord(long sequence, HardState state) {
             BigEndian.putLong(value, DISK_AT, votedFor.diskId());
         }
         BigEndian.putLong(value, INCARNATION_AT, state.incarnation());
-        value[RECOVERING_AT] = (byte) (state.recovering() ? 1 : 0);
+        value[FLAGS_AT] = (byte) ((state.recovering() ? RECOVERING : 0) | (state.diverged() ? DIVERGED : 0));
         RecordChecksum.close(KEY, value);
         return value;
     }
@@ -66,7 +68,7 @@ public record HardStateRecord(long sequence, HardState state) {
                 && BigEndian.getLong(value, TERM_AT) >= 0
                 && BigEndian.getLong(value, NODE_AT) >= 0
                 && BigEndian.getLong(value, INCARNATION_AT) >= 0
-                && (value[RECOVERING_AT] & ~1) == 0;
+                && (value[FLAGS_AT] & ~(RECOVERING | DIVERGED)) == 0;
         if (!possible) {
             return null;
         }
@@ -76,7 +78,8 @@ public record HardStateRecord(long sequence, HardState state) {
                         BigEndian.getLong(value, TERM_AT),
                         votedFor(value),
                         BigEndian.getLong(value, INCARNATION_AT),
-                        value[RECOVERING_AT] == 1));
+                        (value[FLAGS_AT] & RECOVERING) != 0,
+                        (value[FLAGS_AT] & DIVERGED) != 0));
     }
 
     private static Member votedFor(byte[] value) {

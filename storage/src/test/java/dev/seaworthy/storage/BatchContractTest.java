@@ -99,16 +99,16 @@ class BatchContractTest {
     }
 
     @Test
-    void onlyTheStoreBeginsAnIncarnation() {
-        assertRefused(with(new HardState(3, member(2), 1, true)), "incarnation 1 where the store is in 0");
-        assertRefused(with(new HardState(3, member(2), 1, false)), "incarnation 1 where the store is in 0");
+    void incarnationMayRiseButNeverFalls() {
         log = afterLoss();
         assertRefused(with(new HardState(3, member(2), 0, true)), "incarnation 0 where the store is in 1");
         log.write(new StorageBatch(1, new HardState(4, null, 1, true), 0, null, List.of()));
+        log.write(new StorageBatch(2, new HardState(4, null, 5, true), 0, null, List.of()));
+        assertRefused(with(new HardState(4, null, 1, true)), "incarnation 1 where the store is in 5");
     }
 
     @Test
-    void aReplicaEndsItsRecoveryButNeverBeginsOne() {
+    void aReplicaEndsItsRecoveryButBeginsNoneInTheSameIncarnation() {
         assertRefused(with(new HardState(3, member(2), 0, true)), "which has nothing to recover");
         log = afterLoss();
         log.write(new StorageBatch(1, new HardState(3, member(2), 1, false), 0, null, List.of()));

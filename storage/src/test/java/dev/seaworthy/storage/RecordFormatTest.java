@@ -82,9 +82,16 @@ class RecordFormatTest {
     }
 
     @Test
+    void divergenceIsTheSecondFlagOfTheHardState() {
+        HardStateRecord diverged = new HardStateRecord(9, new HardState(1, null, 0, false, true));
+        assertEquals(2, diverged.encode()[41]);
+        assertEquals(diverged, HardStateRecord.decodeOrNull(diverged.encode()));
+    }
+
+    @Test
     void invalidHardStateIsNotDecoded() {
         byte[] value = new HardStateRecord(9, HardState.INITIAL).encode();
-        value[41] = 2;
+        value[41] = 4;
         RecordChecksum.close(new byte[] {'H'}, value);
         assertNull(HardStateRecord.decodeOrNull(value));
         assertNull(HardStateRecord.decodeOrNull(new byte[SlotStore.SLOT_BYTES]));

@@ -94,8 +94,12 @@ final class ClusterSurvey {
                 placement.hosts());
     }
 
-    /** Adds the assessment to the command's JSON, and prints the same as text. */
-    void report(ObjectNode json, PrintWriter text) {
+    /**
+     * Adds the assessment to the command's JSON, and prints the same as text.
+     *
+     * @return false if a replica is stalled or has another state
+     */
+    boolean report(ObjectNode json, PrintWriter text) {
         QuorumAssessment quorum = hasHosts || selected.isPresent()
                 ? assess(selected.orElse(GroupOption.CATALOG))
                 : new QuorumAssessment(
@@ -105,15 +109,16 @@ final class ClusterSurvey {
         if (clusterIds.size() > 1) {
             text.println("  the endpoints belong to the different clusters " + clusterIds + ": list those of one");
         }
+        List<QuorumAssessment> all = groups.keySet().stream().map(this::assess).toList();
         if (hasHosts && selected.isEmpty()) {
-            reportGroups(json.putObject("groupQuorums"), text);
+            reportGroups(all, json.putObject("groupQuorums"), text);
         }
+        return Stream.concat(Stream.of(quorum), all.stream()).noneMatch(QuorumAssessment::isStalledOrDiverged);
     }
 
-    private void reportGroups(ObjectNode json, PrintWriter text) {
-        List<QuorumAssessment> all = groups.keySet().stream().map(this::assess).toList();
+    private void reportGroups(List<QuorumAssessment> all, ObjectNode json, PrintWriter text) {
         List<QuorumAssessment> unhealthy = all.stream()
-                .filter(it -> it.state() != QuorumAssessment.State.HEALTHY)
+                .filter(QuorumAssessment::needsAttention)
                 .sorted(Comparator.comparing(QuorumAssessment::state))
                 .toList();
         boolean complete = processes.stream().anyMatch(it -> it.leader() != 0);

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.etcd.ReplicaDetails;
+import dev.seaworthy.service.grpc.ReplicaMessages;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,6 +41,11 @@ final class QuorumAssessment {
     private final OptionalLong group;
     private final List<ReplicaReport> reports;
     private final boolean hasLeader;
+
+    /** The details of the leader; if that has not answered, those of the most recent log. */
+    private final ReplicaDetails ofLeader;
+
+    private final List<Divergence> divergences;
     /** The sets of voters that each need a majority: two during a joint change, none if they are unknown. */
     private final List<List<Long>> voterSets = new ArrayList<>();
 
@@ -55,6 +62,14 @@ final class QuorumAssessment {
         this.reports = reports;
         hasLeader = reports.stream().anyMatch(it -> it.leader() != 0);
         ReplicaDetails latest = latest(reports);
+        ofLeader = reports.stream()
+                .filter(it -> it.leader() == it.node())
+                .max(BY_LOG)
+                .map(ReplicaReport::details)
+                .orElse(latest);
+        divergences = ofLeader.getDivergencesList().stream()
+                .map(ReplicaMessages::divergence)
+                .toList();
         List<ReplicaDetails.Id> voters = latest.getVotersCount() > 0
                 ? latest.getVotersList()
                 : placed.stream()
@@ -67,6 +82,9 @@ final class QuorumAssessment {
             set.forEach(
                     voter -> faults.computeIfAbsent(voter.getNode(), node -> known.getOrDefault(node, faultOf(voter))));
         }
+        divergences.stream()
+                .filter(it -> it.verdict() == Divergence.Verdict.HALTED)
+                .forEach(it -> faults.replace(it.member().nodeId(), ReplicaFault.DIVERGED));
     }
 
     /** The details of the most recent log, whose configuration is taken as the group's; empty if there is none. */
@@ -89,7 +107,13 @@ final class QuorumAssessment {
         if (report.details().hasSelf() && !report.details().getSelf().equals(voter)) {
             return voter.getDisk() == 0 ? ReplicaFault.NOT_RUNNING : ReplicaFault.LOST;
         }
-        return report.fault() == null && hasLeader && report.leader() == 0 ? ReplicaFault.CUT_OFF : report.fault();
+        if (report.fault() != null) {
+            return report.fault();
+        }
+        if (hasLeader && report.leader() == 0) {
+            return ReplicaFault.CUT_OFF;
+        }
+        return ofLeader.getUnresponsiveList().contains(voter) ? ReplicaFault.UNRESPONSIVE : null;
     }
 
     /** By how many voters the majority is exceeded without those that have such a fault; negative if it is missed. */
@@ -118,10 +142,22 @@ final class QuorumAssessment {
         if (!hasLeader && isComplete()) {
             return State.NO_LEADER;
         }
-        if (faults.values().stream().anyMatch(it -> it != ReplicaFault.UNKNOWN)) {
+        if (isStalledOrDiverged() || faults.values().stream().anyMatch(it -> it != ReplicaFault.UNKNOWN)) {
             return State.DEGRADED;
         }
         return isComplete() ? State.HEALTHY : State.UNKNOWN;
+    }
+
+    /** Whether a replica that knows its leader makes no progress, or has another state. */
+    boolean isStalledOrDiverged() {
+        return faults.containsValue(ReplicaFault.STALLED)
+                || faults.containsValue(ReplicaFault.UNRESPONSIVE)
+                || divergences.stream().anyMatch(Divergence::isOfState);
+    }
+
+    /** Whether there is anything to report. Results that differ leave the quorum healthy. */
+    boolean needsAttention() {
+        return state() != State.HEALTHY || !divergences.isEmpty();
     }
 
     /** How many more voters may fail; null if that is unknown. */
@@ -156,6 +192,7 @@ final class QuorumAssessment {
         boolean hasQuorum = hasLeader && margin(it -> it != ReplicaFault.UNKNOWN) >= 0;
         faults.forEach((node, fault) -> problems.add(
                 new Problem(node, nodeName(node) + " " + fault.description(), fault.remedy(group, node, hasQuorum))));
+        divergences.forEach(it -> problems.add(new Problem(it.member().nodeId(), it.describe(), it.remedy())));
         if (state() == State.NO_LEADER) {
             problems.add(
                     new Problem(0, "no leader is elected", "if that lasts, check the network between the peer ports"));

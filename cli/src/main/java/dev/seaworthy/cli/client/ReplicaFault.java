@@ -12,7 +12,10 @@ enum ReplicaFault {
     NOT_RUNNING("runs no replica yet"),
     DISK_FULL("has a full disk"),
     DISK_STALLED("has a disk that completes no writes"),
-    CUT_OFF("knows no leader, although others do");
+    CUT_OFF("knows no leader, although others do"),
+    STALLED("does not apply the entries that are committed"),
+    UNRESPONSIVE("does not answer its leader"),
+    DIVERGED("has halted, because it differs from the majority");
 
     private final String description;
 
@@ -26,7 +29,7 @@ enum ReplicaFault {
 
     /** Whether the voter's data may be gone, so that a majority of such voters may need a forced recovery. */
     boolean mayBePermanent() {
-        return this == SILENT || this == LOST || this == HALTED || this == RECOVERING;
+        return this == SILENT || this == LOST || this == HALTED || this == RECOVERING || this == DIVERGED;
     }
 
     /**
@@ -39,7 +42,7 @@ enum ReplicaFault {
             case UNKNOWN ->
                 group.isEmpty() ? "use --cluster, or list all members in --endpoints" : "list all hosts in --endpoints";
             case SILENT -> "start it, or check the network" + orReplace;
-            case LOST -> hasQuorum ? replacement(group, node) : "replace it when there is a quorum";
+            case LOST, DIVERGED -> hasQuorum ? replacement(group, node) : "replace it when there is a quorum";
             case HALTED -> "correct the cause that its log names, and restart it" + orReplace;
             case RECOVERING -> hasQuorum ? "wait until a leader has sent them again" : "only a leader can repair it";
             case NOT_RUNNING ->
@@ -47,7 +50,8 @@ enum ReplicaFault {
                         + (hasQuorum || group.isEmpty() ? "" : "; if a restore or recovery was interrupted, repeat it");
             case DISK_FULL -> "free space on it, or enlarge it";
             case DISK_STALLED -> "check the device" + orReplace;
-            case CUT_OFF -> "check the network between the peer ports";
+            case CUT_OFF, UNRESPONSIVE -> "check the network between the peer ports";
+            case STALLED -> "wait if it is receiving a snapshot; otherwise see its log, and check the network";
         };
     }
 

@@ -41,7 +41,7 @@ record ReplicaReport(long node, ReplicaDetails details, long leader, ReplicaFaul
         return switch (disk) {
             case "full" -> ReplicaFault.DISK_FULL;
             case "stalled", "failed" -> ReplicaFault.DISK_STALLED;
-            default -> null;
+            default -> details.getStalled() ? ReplicaFault.STALLED : null;
         };
     }
 }

@@ -104,7 +104,7 @@ public final class StatusCommand implements Callable<Integer> {
         StatusTable table = new StatusTable(members, group.isGiven() ? StatusTable.REPLICAS : withoutGroup);
         table.addLag();
         StringWriter assessment = new StringWriter();
-        survey.report(json, new PrintWriter(assessment));
+        boolean isSound = survey.report(json, new PrintWriter(assessment));
         if (options.json()) {
             Json.print(out, json);
         } else {
@@ -113,6 +113,9 @@ public final class StatusCommand implements Callable<Integer> {
             assessment.toString().lines().forEach(out::println);
         }
         String trouble = table.problemSummary();
+        if (trouble.isEmpty() && !isSound) {
+            trouble = "a replica makes no progress, or has another state than others";
+        }
         if (!trouble.isEmpty()) {
             err.println("seaworthy status: " + trouble + " (exit code " + ExitCode.FOUND + ")");
         }

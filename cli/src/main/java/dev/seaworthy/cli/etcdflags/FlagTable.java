@@ -33,6 +33,8 @@ final class FlagTable {
 
     private static final String FALSE = "(?i)0|f|false";
     private static final String TRUE = "(?i)1|t|true";
+    private static final String A_SECOND_OR_MORE = "[1-9][0-9.]*(h|m(?!s)|s).*|[0-9]{10,}";
+    private static final String COMPARED = "members always compare their states, every second";
     private static final Pattern SECURITY =
             Pattern.compile("(?i)cert|tls|secur|cipher|crl|allowed|whitelist|(ca|key).?file");
     private static final Map<String, Rule> RULES = new TreeMap<>();
@@ -46,6 +48,7 @@ final class FlagTable {
                         + " peer-trusted-ca-file peer-client-cert-auth cipher-suites tls-min-version"
                         + " peer-cert-allowed-cn peer-cert-allowed-hostname config-file");
         add(new Rule(Treatment.GENERAL, "", ""), "data-dir election-timeout log-level auth-token bcrypt-cost");
+        add(new Rule(Treatment.GENERAL, "", ""), "initial-corrupt-check feature-gates");
         addIgnored();
         addRejected();
     }
@@ -65,13 +68,10 @@ final class FlagTable {
                         + " bootstrap-defrag-threshold-megabytes stop-grpc-service-on-defrag"
                         + " txn-mode-write-with-shared-buffer compaction-batch-limit compaction-sleep-interval",
                 "it tunes etcd's database file, and the store is in memory");
-        ignore(
-                "initial-corrupt-check corrupt-check-time compact-hash-check-enabled compact-hash-check-time",
-                "a node verifies the checksums of its own data, but members do not compare hashes; 'etcdctl endpoint"
-                        + " hashkv --cluster' does");
+        add(new Rule(Treatment.IGNORED, COMPARED, TRUE), "compact-hash-check-enabled");
+        add(new Rule(Treatment.IGNORED, COMPARED, A_SECOND_OR_MORE), "corrupt-check-time compact-hash-check-time");
         ignore("wal-dir", "the log is always in the data directory; put --data-dir on that disk");
         add(new Rule(Treatment.IGNORED, "there is no v2 API; its clients must use v3", FALSE), "enable-v2");
-        ignore("feature-gates", "Seaworthy has no feature gates");
         ignore(
                 "enable-lease-checkpoint enable-lease-checkpoint-persist",
                 "the remaining time of a lease always survives a change of leader");

@@ -99,7 +99,8 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                             ? ""
                             : " ends with entry " + found.log().last().index() + " of term "
                                     + found.log().last().term()
-                                    + (found.hardState().recovering() ? ", recovering" : ""))
+                                    + (found.hardState().recovering() ? ", recovering" : "")
+                                    + (found.hardState().diverged() ? ", diverged" : ""))
                     + ": " + StorageReport.headline(found.verdict()));
         });
     }

@@ -247,6 +247,11 @@ final class MemberRecover {
         if (found.verdict() instanceof Verdict.Damaged damaged) {
             throw lossIn(data, found, damaged.why());
         }
+        if (found.hardState().diverged()) {
+            throw new BadInputException("the member in " + data + " has halted because it differed from the majority."
+                    + " Nothing was changed. Prefer another survivor or a backup. Otherwise repeat the command with"
+                    + " --accept-damage");
+        }
         if (found.hardState().recovering()) {
             throw lossIn(data, found, "an earlier start found it damaged");
         }

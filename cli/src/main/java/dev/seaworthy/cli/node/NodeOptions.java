@@ -5,11 +5,13 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.HostPortConverter;
 import dev.seaworthy.cli.common.TlsOptions;
 import dev.seaworthy.cli.common.Version;
+import dev.seaworthy.cli.etcdflags.CorruptCheckFlags;
 import dev.seaworthy.cli.etcdflags.EtcdArguments;
 import dev.seaworthy.cli.etcdflags.EtcdEndpoints;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.cli.etcdflags.InitialCluster;
 import dev.seaworthy.cli.etcdflags.RootPassword;
+import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
@@ -176,6 +178,14 @@ final class NodeOptions {
     private Long electionTimeoutMillis;
 
     @Option(
+            names = "--divergence-policy",
+            paramLabel = "POLICY",
+            converter = DivergencePolicyConverter.class,
+            description = "What this node does when it differs from the majority: report, halt-on-state or "
+                    + "halt-on-any, which includes results, timers and events; default: halt-on-state.")
+    private DivergencePolicy divergencePolicy = DivergencePolicy.HALT_ON_STATE;
+
+    @Option(
             names = "--state-machine",
             paramLabel = "CLASS",
             description =
@@ -264,7 +274,9 @@ final class NodeOptions {
                             : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
                     electionTimeout,
                     snapshotEntries == null,
-                    api.toOptions(etcd));
+                    api.toOptions(etcd),
+                    divergencePolicy,
+                    CorruptCheckFlags.checksInitially(etcd));
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

@@ -66,6 +66,10 @@ public final class StoppedMember {
             throw new BadInputException("cannot read " + data + ": " + amnesia.why()
                     + ". Use another survivor. Without one, try 'seaworthy recover --accept-damage'");
         }
+        if (found.hardState().diverged()) {
+            throw new BadInputException("the member in " + data + " has halted because it differed from the majority."
+                    + " Use another member, or 'seaworthy recover --accept-damage'");
+        }
         if (found.verdict() instanceof Verdict.Damaged || found.hardState().recovering()) {
             throw new BadInputException(
                     "the log in " + data + " has lost entries, as 'seaworthy storage inspect' shows."

@@ -28,7 +28,8 @@ final class StorageReport {
             HardState state = found.hardState();
             out.println("  term " + state.term() + ", vote "
                     + (state.votedFor() == null ? "not given" : "for " + name(state.votedFor())) + ", incarnation "
-                    + state.incarnation() + (state.recovering() ? ", recovering" : ""));
+                    + state.incarnation() + (state.recovering() ? ", recovering" : "")
+                    + (state.diverged() ? ", diverged" : ""));
         }
         if (found.log() != null) {
             print(out, found.log());
@@ -81,6 +82,7 @@ final class StorageReport {
             state.set("votedFor", member(found.hardState().votedFor()));
             state.put("incarnation", found.hardState().incarnation());
             state.put("recovering", found.hardState().recovering());
+            state.put("diverged", found.hardState().diverged());
         }
         if (found.log() == null) {
             json.putNull("log");

@@ -42,6 +42,11 @@ record StoppedHostSource(Path data, long clusterId, StoppedHost host, Consumer<S
             // An earlier state of the catalog would silently leave out groups.
             return groupId != GroupCatalog.GROUP_ID && saveWithoutLog(groupId, replica, files, out);
         }
+        if (found.hardState().diverged()) {
+            warnings.accept("the replica of group " + groupId + " in " + data
+                    + " is not used: it has halted because it differed from the majority");
+            return false;
+        }
         ReplicaPosition position = host.position(groupId);
         if (new Survivors(List.of(position)).mostRecent().isEmpty()) {
             return false;

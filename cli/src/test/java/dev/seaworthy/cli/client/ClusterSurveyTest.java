@@ -74,6 +74,21 @@ class ClusterSurveyTest {
     }
 
     @Test
+    void voterThatKnowsItsLeaderButMakesNoProgressDoesNotWork() {
+        String text = report(
+                0,
+                member(log(1, 5).addUnresponsive(id(2)), 1),
+                member(log(2, 5), 1),
+                member(log(3, 5).setStalled(true), 1),
+                member(log(4, 5), 1),
+                member(log(5, 5), 1));
+        assertQuorum("degraded 0");
+        assertTrue(
+                text.contains("member 2 does not answer its leader") && text.contains("member 3 does not apply"), text);
+        assertFalse(survey.report(json, new PrintWriter(new StringWriter())));
+    }
+
+    @Test
     void lostMajorityLeadsToRecovery() throws IOException {
         assertInManual(report(2, member(log(1, 3), 0)));
         assertQuorum("no_quorum 0");

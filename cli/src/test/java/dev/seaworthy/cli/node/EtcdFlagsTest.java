@@ -64,6 +64,24 @@ class EtcdFlagsTest {
         return settings(Map.of(), "--data-dir=DATA " + arguments);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "--experimental-initial-corrupt-check; true; 0",
+                "--initial-corrupt-check=false; false; 0",
+                "--initial-corrupt-check=maybe; false; 1",
+                "--feature-gates=CompactHashCheck=true,InitialCorruptCheck=true; true; 0",
+                "--feature-gates=InitialCorruptCheck=true,Other=true; true; 1",
+                "--corrupt-check-time=240m --compact-hash-check-time=1m0s --compact-hash-check-enabled; false; 0",
+                "--corrupt-check-time=500ms --compact-hash-check-enabled=false; false; 2"
+            })
+    void checksForCorruptionWarnOnlyAboutWhatANodeDoesNotDo(String flags, boolean checksInitially, int warnings) {
+        NodeSettings settings = settings(flags);
+        assertEquals(checksInitially, settings.tuning().initialCorruptCheck());
+        assertEquals(warnings, ignored(settings).size());
+    }
+
     private static List<String> ignored(NodeSettings settings) {
         return settings.warnings().stream()
                 .filter(it -> it.startsWith("ignoring "))

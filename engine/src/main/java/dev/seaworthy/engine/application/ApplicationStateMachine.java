@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -37,6 +38,9 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
     private ApplicationView view = ApplicationView.INITIAL;
     private int commandVersion;
 
+    /** The digest of the timers and events of the last command. */
+    private long effects;
+
     /**
      * Wraps a state machine that has applied nothing.
      *
@@ -56,6 +60,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
 
     @Override
     public byte[] apply(long index, long timeNanos, byte[] bytes) {
+        effects = 0;
         ApplicationCommand command = ApplicationCommand.decode(bytes);
         if (command instanceof ApplicationCommand.Submit submit) {
             commandVersion = submit.version();
@@ -90,8 +95,13 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
             } catch (Exception e) {
                 throw unchecked(e);
             }
-            view = context.close();
+            close(context);
         }
+    }
+
+    private void close(EntryContext context) {
+        view = context.close();
+        effects = Digest.mix(effects + context.effects());
     }
 
     private ApplicationView requireSupported(ApplicationView next) {
@@ -186,6 +196,33 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
         return sessions;
     }
 
+    /** The digest of the timers and events of the last command; 0 if it had none. */
+    public long lastEffects() {
+        return effects;
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        DigestSource own = DigestSource.of(inner);
+        return new DigestSource() {
+            @Override
+            public StateDigest state() {
+                return own.state();
+            }
+
+            @Override
+            public long version() {
+                return own.version() == 0 ? 0 : (long) supportedVersion << Integer.SIZE | own.version();
+            }
+
+            @Override
+            public boolean addEffects(long index, Digest digest) {
+                digest.add(effects);
+                return true;
+            }
+        };
+    }
+
     /** Takes time for all timers and events. */
     @Override
     public StateDigest digest() {
@@ -202,7 +239,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
             EntryContext context = new EntryContext(index, timeNanos, commandVersion, view, limits);
             try {
                 byte[] result = ((CommandHandler) inner).apply(context, command);
-                view = context.close();
+                close(context);
                 return result;
             } catch (Exception e) {
                 throw unchecked(e);

@@ -1,17 +1,26 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.machine.CommandContext;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 
 /** The context of one call of a handler. It collects the call's effects in a new view. Not thread safe. */
 final class EntryContext implements CommandContext {
+    private static final int SCHEDULE = 1;
+    private static final int CANCEL = 2;
+    private static final int PUBLISH = 3;
+
     private final long index;
     private final long timeNanos;
     private final int commandVersion;
     private final ApplicationLimits limits;
     private ApplicationView view;
     private boolean closed;
+
+    /** Null until there is an effect. */
+    private Digest effects;
 
     EntryContext(long index, long timeNanos, int commandVersion, ApplicationView view, ApplicationLimits limits) {
         this.index = index;
@@ -48,6 +57,7 @@ final class EntryContext implements CommandContext {
         // A delay from a client's command must not overflow, which would halt every member.
         boolean overflows = delay.compareTo(Duration.ofNanos(Long.MAX_VALUE - timeNanos)) > 0;
         long deadline = overflows ? Long.MAX_VALUE : timeNanos + (delay.isNegative() ? 0 : delay.toNanos());
+        addEffect(SCHEDULE, timerId).add(deadline);
         view = view.withTimers(view.timers().with(new TimerTable.Timer(deadline, timerId)));
     }
 
@@ -55,6 +65,7 @@ final class EntryContext implements CommandContext {
     public void cancel(String timerId) {
         requireOpen();
         view = view.withTimers(view.timers().without(Objects.requireNonNull(timerId, "timerId")));
+        addEffect(CANCEL, timerId);
     }
 
     @Override
@@ -62,6 +73,17 @@ final class EntryContext implements CommandContext {
         requireOpen();
         EventLog events = view.events().with(Objects.requireNonNull(topic, "topic"), payload.clone());
         view = new ApplicationView(view.version(), view.timers(), events.trimmedTo(limits));
+        addEffect(PUBLISH, topic).add(payload);
+    }
+
+    private Digest addEffect(int kind, String name) {
+        effects = effects == null ? new Digest() : effects;
+        return effects.add(kind).add(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The digest of the call's timers and events; 0 if there are none, as for a state machine without contexts. */
+    long effects() {
+        return effects == null ? 0 : effects.low();
     }
 
     /** Ends the call, and returns the view with its effects. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
@@ -10,7 +11,7 @@ import java.util.List;
  * An application as its replica sees it, in memory or on disk: a state machine for {@link ApplicationCommand}s. Called
  * on the replica's thread.
  */
-public interface HostedApplication extends StateMachine {
+public interface HostedApplication extends StateMachine, DigestSource.Provider {
     /** The version, timers and events after the last command. */
     ApplicationView view();
 

@@ -89,6 +89,12 @@ public final class GroupCatalog implements StateMachine {
         version += LOST_VERSIONS_MAX;
     }
 
+    /** The boot in the last batch of a host that was executed; 0 if there is none. */
+    public long lastBootOf(Member host) {
+        LastBatch last = lastBatches.get(host);
+        return last == null ? 0 : last.boot();
+    }
+
     /** The outcomes of a batch's commands; null unless it is the last one of its host that was executed. */
     public List<GroupOutcome> outcomes(CatalogBatch batch) {
         LastBatch last = lastBatches.get(batch.host());

@@ -22,6 +22,7 @@ final class CoreCodec {
         StateWriter out = new StateWriter();
         out.writeLong(VERSION).writeLong(state.hardState.term()).writeMember(state.hardState.votedFor());
         out.writeLong(state.hardState.incarnation()).writeBoolean(state.hardState.recovering());
+        out.writeBoolean(state.hardState.diverged());
         state.log.encode(out);
         state.configurations.encode(out);
         state.role.encode(out);
@@ -52,7 +53,8 @@ final class CoreCodec {
         if (version != VERSION) {
             throw new IllegalArgumentException("core state of version " + version + ", this code knows " + VERSION);
         }
-        HardState hardState = new HardState(in.readLong(), in.readMember(), in.readLong(), in.readBoolean());
+        HardState hardState =
+                new HardState(in.readLong(), in.readMember(), in.readLong(), in.readBoolean(), in.readBoolean());
         RaftLog log = RaftLog.decode(in);
         CoreState state = new CoreState(options, log, ConfigurationHistory.decode(in));
         state.hardState = hardState;

@@ -16,5 +16,7 @@ public enum HaltCode {
      */
     SPLIT_BRAIN,
     /** A host of many groups has learned that it was removed from the cluster, and still has replicas. */
-    REMOVED
+    REMOVED,
+    /** The state machine differs from those of a majority of the voters. The replica keeps its data. */
+    DIVERGED
 }

@@ -8,13 +8,19 @@ package dev.seaworthy.engine.core;
  * @param votedFor the member that got its vote in that term; null if none did
  * @param incarnation how often its disk was found to have lost acknowledged entries; 0 at first
  * @param recovering whether the replica has yet to receive again what its disk lost
+ * @param diverged whether the replica has halted because it differs from the majority, and so must not start again
  */
-public record HardState(long term, Member votedFor, long incarnation, boolean recovering) {
+public record HardState(long term, Member votedFor, long incarnation, boolean recovering, boolean diverged) {
     /** No node has this id. */
     public static final long NOBODY = 0;
 
     /** The hard state of a replica that has never run. */
     public static final HardState INITIAL = new HardState(0, null, 0, false);
+
+    /** The hard state of a replica that has not diverged. */
+    public HardState(long term, Member votedFor, long incarnation, boolean recovering) {
+        this(term, votedFor, incarnation, recovering, false);
+    }
 
     public HardState {
         if (term < 0 || incarnation < 0) {
@@ -26,15 +32,24 @@ public record HardState(long term, Member votedFor, long incarnation, boolean re
     /** The hard state in a later term, in which the replica has not voted yet. */
     HardState inTerm(long laterTerm) {
         assert laterTerm > term : "term " + laterTerm + " is not above " + term;
-        return new HardState(laterTerm, null, incarnation, recovering);
+        return new HardState(laterTerm, null, incarnation, recovering, diverged);
     }
 
     HardState votingFor(Member candidate) {
-        return new HardState(term, candidate, incarnation, recovering);
+        return new HardState(term, candidate, incarnation, recovering, diverged);
     }
 
     HardState recovered() {
-        return new HardState(term, votedFor, incarnation, false);
+        return new HardState(term, votedFor, incarnation, false, diverged);
+    }
+
+    /** The replica may have forgotten a vote in this term, so it spends that vote on itself. */
+    HardState afterRollback(Member self, long lostIncarnation) {
+        return new HardState(term, votedFor == null ? self : votedFor, lostIncarnation + 1, true, diverged);
+    }
+
+    HardState withDiverged(boolean value) {
+        return new HardState(term, votedFor, incarnation, recovering, value);
     }
 
     /**
@@ -42,6 +57,6 @@ public record HardState(long term, Member votedFor, long incarnation, boolean re
      * recovering incarnation. The store makes it durable before it starts the replica.
      */
     public HardState afterLoss() {
-        return new HardState(term, votedFor, incarnation + 1, true);
+        return new HardState(term, votedFor, incarnation + 1, true, diverged);
     }
 }

@@ -7,6 +7,14 @@ package dev.seaworthy.engine.core;
 final class Invariants {
     private Invariants() {}
 
+    /** Halts the core unless all invariants hold. */
+    static void check(CoreState state) {
+        String broken = firstBroken(state);
+        if (broken != null) {
+            state.halt(HaltCode.INVARIANT_BROKEN, broken);
+        }
+    }
+
     /** Describes the first invariant that does not hold; null if all do. */
     static String firstBroken(CoreState state) {
         long last = state.log.lastIndex();

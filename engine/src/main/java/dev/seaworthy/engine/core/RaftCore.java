@@ -107,7 +107,7 @@ public final class RaftCore {
         }
         Admission admission = replication.propose(bytes);
         // A proposal makes nothing durable, so commitIndex cannot advance.
-        checkInvariants();
+        Invariants.check(state);
         return admission;
     }
 
@@ -162,6 +162,20 @@ public final class RaftCore {
         if (!refusesEvents(nowNanos)) {
             transitions.leaveSlowLeader();
             finish();
+        }
+    }
+
+    /** Another replica has proved that the disk lacks what this incarnation, or a later one, had made durable. */
+    public void onRollback(long nowNanos, long incarnation) {
+        if (!refusesEvents(nowNanos)) {
+            transitions.beginRecovery(Math.max(incarnation, state.hardState.incarnation()));
+        }
+    }
+
+    /** Saves whether the state machine has {@linkplain HardState#diverged diverged}. */
+    public void onDivergence(long nowNanos, boolean diverged) {
+        if (!refusesEvents(nowNanos)) {
+            transitions.recordDivergence(diverged);
         }
     }
 
@@ -327,6 +341,11 @@ public final class RaftCore {
         return state.hardState;
     }
 
+    /** Whether the {@link #hardState} is known to be on the disk. */
+    public boolean isHardStateDurable() {
+        return state.durability.hardStateWait() == 0;
+    }
+
     /** The current role. */
     public RoleName role() {
         return state.role.roleName();
@@ -475,13 +494,6 @@ public final class RaftCore {
         if (state.role instanceof Leader leader && commitment.advance(leader)) {
             membership.onCommit(leader);
         }
-        checkInvariants();
-    }
-
-    private void checkInvariants() {
-        String broken = Invariants.firstBroken(state);
-        if (broken != null) {
-            state.halt(HaltCode.INVARIANT_BROKEN, broken);
-        }
+        Invariants.check(state);
     }
 }

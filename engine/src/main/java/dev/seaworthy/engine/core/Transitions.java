@@ -16,6 +16,7 @@ import java.util.List;
  *   Candidate, PreCandidate --ELECTION_TIMEOUT--> PreCandidate
  *   Candidate, PreCandidate --ELECTION_LOST-----> Follower of nobody
  *   Leader        --QUORUM_LOST, DISK_STALLED, REMOVED--> Follower of nobody
+ *   any but Follower --RECOVERING-----> Follower of nobody
  * </pre>
  */
 final class Transitions {
@@ -134,6 +135,19 @@ final class Transitions {
     void voteFor(Member candidate) {
         assert state.hardState.votedFor() == null : "one vote per term";
         saveHardState(state.hardState.votingFor(candidate));
+    }
+
+    /** Begins a recovery, because the disk has lost what this incarnation had made durable. */
+    void beginRecovery(long lostIncarnation) {
+        if (!(state.role instanceof Follower)) {
+            becomeFollower(null, Reason.RECOVERING);
+            resetElectionDeadline();
+        }
+        saveHardState(state.hardState.afterRollback(state.self(), lostIncarnation));
+    }
+
+    void recordDivergence(boolean diverged) {
+        saveHardState(state.hardState.withDiverged(diverged));
     }
 
     /** Ends recovery: the replica again holds everything that its disk had lost. */

@@ -3,6 +3,7 @@ package dev.seaworthy.engine.durable;
 import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.durable.Database.Result;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import java.util.ArrayDeque;
@@ -15,8 +16,6 @@ import java.util.List;
  * reaches them. Commands that commit during a batch form the next one. Used on the replica's thread.
  */
 final class BatchApplier {
-    private record Result(long index, byte[] bytes) {}
-
     private final DatabaseHandle database;
     private final CommandPrefix prefix;
     private final DurableLimits limits;
@@ -82,27 +81,23 @@ final class BatchApplier {
                     "applying entries " + batch.get(0).index() + " to "
                             + batch.get(batch.size() - 1).index(),
                     () -> database.get().apply(batch, prefix),
-                    answers -> onCommitted(batch.subList(0, answers.size()), answers));
+                    this::onCommitted);
         }
         return applying;
     }
 
-    private void onCommitted(List<LogEntry> batch, List<byte[]> answers) {
-        for (int i = 0; i < batch.size(); i++) {
-            results.add(new Result(batch.get(i).index(), answers.get(i)));
-        }
+    private void onCommitted(List<Result> batch) {
+        results.addAll(batch);
         applying = false;
         refresh();
         observer.onCommitted(lastCommand, batch.size());
     }
 
     /** Returns the result of a command; null if an earlier process or another member has applied it. */
-    byte[] takeResult(long index) {
+    Result takeResult(long index) {
         while (!results.isEmpty() && results.peek().index() < index) {
             results.remove();
         }
-        return !results.isEmpty() && results.peek().index() == index
-                ? results.remove().bytes()
-                : null;
+        return !results.isEmpty() && results.peek().index() == index ? results.remove() : null;
     }
 }

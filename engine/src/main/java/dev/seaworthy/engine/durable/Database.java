@@ -25,6 +25,9 @@ import java.util.Objects;
 public final class Database {
     private static final byte[] NOTHING = {};
 
+    /** @param effects see {@link ApplicationStateMachine#lastEffects} */
+    record Result(long index, byte[] bytes, long effects) {}
+
     private final DurableStateMachine machine;
     private final CallJournal journal;
     private final ApplicationStateMachine application;
@@ -101,7 +104,7 @@ public final class Database {
     public List<byte[]> applyAll(List<LogEntry> commands, CommandPrefix prefix) throws Exception {
         List<byte[]> results = new ArrayList<>(commands.size());
         while (results.size() < commands.size()) {
-            results.addAll(apply(commands.subList(results.size(), commands.size()), prefix));
+            apply(commands.subList(results.size(), commands.size()), prefix).forEach(it -> results.add(it.bytes()));
         }
         return results;
     }
@@ -125,14 +128,15 @@ public final class Database {
      *
      * @param batch at least one entry, each with an {@link ApplicationCommand} after the prefix
      */
-    List<byte[]> apply(List<LogEntry> batch, CommandPrefix prefix) throws Exception {
+    List<Result> apply(List<LogEntry> batch, CommandPrefix prefix) throws Exception {
         long previousIndex = lastCommand();
-        List<byte[]> results = new ArrayList<>(batch.size());
+        List<Result> results = new ArrayList<>(batch.size());
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         DataOutputStream delta = new DataOutputStream(body);
         for (LogEntry entry : batch) {
             byte[] command = prefix.remove(entry.payload());
-            results.add(application.apply(entry.index(), entry.timeNanos(), command));
+            byte[] result = application.apply(entry.index(), entry.timeNanos(), command);
+            results.add(new Result(entry.index(), result, application.lastEffects()));
             delta.writeLong(entry.index());
             delta.writeLong(entry.timeNanos());
             Encodable.writeBytes(delta, withoutUserBytes(command));

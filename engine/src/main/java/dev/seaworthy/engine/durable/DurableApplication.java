@@ -6,6 +6,8 @@ import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A {@link DurableStateMachine} as its replica sees it. Its {@linkplain #extensions extension} runs commands and
@@ -32,6 +35,9 @@ public final class DurableApplication implements HostedApplication {
     private final ApplicationLimits applicationLimits;
     private final int supportedVersion;
     private long lastApplied;
+
+    /** Empty if the database already had the last command. */
+    private OptionalLong lastEffects = OptionalLong.empty();
 
     private DurableApplication(
             DurablePorts ports, DatabaseHandle database, CommandPrefix prefix, DurableLimits limits) {
@@ -66,11 +72,23 @@ public final class DurableApplication implements HostedApplication {
                     "the replica was created without the extensions of its durable state machine");
         }
         lastApplied = index;
-        byte[] result = batches.takeResult(index);
+        Database.Result result = batches.takeResult(index);
+        lastEffects = result == null ? OptionalLong.empty() : OptionalLong.of(result.effects());
         if (result == null) {
             extension.host().probe(DurableProbe.COMMAND_SKIPPED);
         }
-        return result == null ? NO_RESULT : result;
+        return result == null ? NO_RESULT : result.bytes();
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        return new DigestSource() {
+            @Override
+            public boolean addEffects(long index, Digest digest) {
+                lastEffects.ifPresent(digest::add);
+                return lastEffects.isPresent();
+            }
+        };
     }
 
     @Override

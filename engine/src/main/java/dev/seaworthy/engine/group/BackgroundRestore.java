@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.group;
 
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -12,7 +13,8 @@ import java.io.InputStream;
  * Restores a leader's snapshot on a thread of the store, so that a large one does not hold up the other groups. The
  * replica does not call the state machine in the meantime.
  */
-record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader) implements StateMachine, IncrementalWork {
+record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader)
+        implements StateMachine, IncrementalWork, DigestSource.Provider {
     /** For a state machine that only its replica uses. */
     static StateMachine of(StateMachine machine) {
         return new BackgroundRestore(machine, in -> {
@@ -47,6 +49,11 @@ record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader) im
     @Override
     public void restore(InputStream in) throws IOException {
         machine.restore(in);
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        return DigestSource.of(machine);
     }
 
     @Override

@@ -88,7 +88,8 @@ final class CatalogClient {
             sent.add(waiting.remove());
         }
         List<CatalogCommand> commands = sent.stream().map(Request::command).toList();
-        batch = new CatalogBatch(host.self, host.ports.storage().boot(), ++sequence, commands);
+        host.peers.onOwnBootSeen(catalog.lastBootOf(host.self));
+        batch = new CatalogBatch(host.self, host.peers.boot(), ++sequence, commands);
         repeatNanos = host.now;
     }
 

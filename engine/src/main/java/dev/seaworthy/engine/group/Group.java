@@ -1,6 +1,8 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.DiskCondition;
@@ -12,11 +14,14 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaControl;
+import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StorageResult;
@@ -24,6 +29,7 @@ import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.host.WorkBudget;
 import dev.seaworthy.engine.wire.FrameCodec;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -77,6 +83,7 @@ final class Group implements Transport {
     private boolean halted;
     private boolean stopped;
     private String detail = "";
+    private List<Divergence> divergences = List.of();
 
     Group(HostContext host, ReplicaId id, GroupApplication.Factory factory) {
         this.host = host;
@@ -111,6 +118,27 @@ final class Group implements Transport {
 
     boolean isQuiet() {
         return replica != null && liveness.isQuiet();
+    }
+
+    boolean isStalled() {
+        return replica != null && replica.isStalled();
+    }
+
+    /** What the replica knows, or knew when it halted. */
+    List<Divergence> divergences() {
+        return divergences;
+    }
+
+    /** The condition of a running replica. A quiet leader hears only from the hosts of its members. */
+    ReplicaCondition condition() {
+        ReplicaCondition own = replica.condition();
+        if (!leads() || !isQuiet()) {
+            return own;
+        }
+        List<Member> unresponsive = core().configuration().members().stream()
+                .filter(it -> !it.equals(id.member()) && !host.peers.isUp(it))
+                .toList();
+        return new ReplicaCondition(own.stalled(), unresponsive, own.divergences());
     }
 
     boolean hasDamagedDatabase() {
@@ -211,11 +239,12 @@ final class Group implements Transport {
         input().receive(frame.parts()[0]);
     }
 
-    /** Otherwise a slow link or a full disk would keep a leader awake. A quiet one answers probes, too. */
+    /** Otherwise a slow link or a full disk would keep a leader awake. A quiet one answers probes and digests, too. */
     private static boolean wakesLeader(ByteBuffer frame) {
         return !FrameCodec.isAppendReply(frame)
                 && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame)
-                && !ExtensionMessage.LATENCY_PROBE.isTypeOf(frame);
+                && !ExtensionMessage.LATENCY_PROBE.isTypeOf(frame)
+                && !ExtensionMessage.DIGEST_REPORT.isTypeOf(frame);
     }
 
     void onResigned(PeerProcess process, long term) {
@@ -241,6 +270,10 @@ final class Group implements Transport {
     @Override
     public void send(Member to, ByteBuffer[] frame) {
         turns.onFrameSent(frame);
+        if (ExtensionMessage.ACKNOWLEDGMENT_CHECK.isTypeOf(frame)) {
+            // The member has answered the roll call, but may lack entries. Only further heartbeats can show that.
+            runIf(liveness.wake());
+        }
         host.peers.send(to.nodeId(), new Bundle.Frame(groupId(), liveness.claim(), frame));
     }
 
@@ -282,6 +315,7 @@ final class Group implements Transport {
         reportDisk();
         liveness.beforeRun();
         replica.run(host.now, budget);
+        divergences = control.divergences();
         if (core().isHalted()) {
             halt(control.haltCause().code(), control.haltCause().evidence());
             return Long.MAX_VALUE;
@@ -315,9 +349,11 @@ final class Group implements Transport {
         }
         turns.onTurn();
         ReplicaOptions options = options();
+        List<ReplicaExtension> extensions = DigestChecker.addTo(
+                application.extensions(), DigestChecker.of(DigestSource.of(ports.stateMachine()), host.digests));
         Replica opened;
         try {
-            opened = new Replica(options, ports, stored.restored(), application.extensions());
+            opened = new Replica(options, ports, stored.restored(), extensions);
         } catch (IllegalArgumentException e) {
             // A host cannot run without its catalog, so that fails its start instead.
             if (!stores.lackedDescriptor() || groupId() == GroupCatalog.GROUP_ID) {

@@ -4,14 +4,18 @@ import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,8 +58,8 @@ public final class GroupHost {
      *
      * @param seed the seed of its random numbers; must be different for every host and every start
      */
-    public GroupHost(Member self, long seed, HostOptions options, HostPorts ports) {
-        host = new HostContext(self, seed, options, ports);
+    public GroupHost(Member self, long seed, HostOptions options, DigestOptions digests, HostPorts ports) {
+        host = new HostContext(self, seed, options, digests, ports);
         TreeSet<Long> changed = new TreeSet<>();
         catalog = new GroupCatalog(changed::add);
         client = new CatalogClient(host, catalog);
@@ -210,8 +214,11 @@ public final class GroupHost {
             refusedFrames++;
             return;
         }
-        boolean addressed = frame.to().equals(host.self) && frame.from().nodeId() != host.self.nodeId();
-        PeerProcess sender = addressed ? host.peers.senderOf(frame) : null;
+        if (!frame.to().equals(host.self) || frame.from().nodeId() == host.self.nodeId()) {
+            return;
+        }
+        host.peers.onOwnBootSeen(bundle.receiverBoot());
+        PeerProcess sender = host.peers.senderOf(frame);
         if (sender != null) {
             sender.capabilities = ServiceFrame.capabilitiesOf(bytes);
             boolean current = host.peers.onBundle(sender, bundle);
@@ -299,10 +306,18 @@ public final class GroupHost {
 
     /** The same with more detail. Not part of the supported API. */
     public HostHealth health() {
+        SortedMap<Long, List<Divergence>> divergences = new TreeMap<>();
+        for (Group group : host.groups.all()) {
+            if (!group.divergences().isEmpty()) {
+                divergences.put(group.groupId(), group.divergences());
+            }
+        }
         return new HostHealth(
                 status(),
                 (int) host.groups.all().stream().filter(Group::isStarting).count(),
                 count(group -> group.isRunning() && group.core().hardState().recovering()),
+                count(group -> group.isStalled() && !group.core().hardState().recovering()),
+                divergences,
                 host.groups.all().stream()
                         .filter(Group::hasDamagedDatabase)
                         .map(Group::groupId)
@@ -340,7 +355,8 @@ public final class GroupHost {
                     placement,
                     group.core().status(),
                     group.appliedIndex(),
-                    fence.isEmpty() ? group.detail() : fence);
+                    fence.isEmpty() ? group.detail() : fence,
+                    group.condition());
         }
         GroupStatus.State state;
         if (group != null && group.isHalted()) {

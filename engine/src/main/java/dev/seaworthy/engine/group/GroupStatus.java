@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Status;
 
 /**
@@ -10,9 +11,22 @@ import dev.seaworthy.engine.core.Status;
  * @param replica the consensus state of this host's replica; null unless the state is {@code ACTIVE} or {@code QUIET}
  * @param appliedIndex the last entry that this replica has applied
  * @param detail why it has halted, or what damage its data had when the host started; otherwise empty
+ * @param condition the faults that the replica knows of; none unless it runs
  */
 public record GroupStatus(
-        long groupId, State state, GroupPlacement placement, Status replica, long appliedIndex, String detail) {
+        long groupId,
+        State state,
+        GroupPlacement placement,
+        Status replica,
+        long appliedIndex,
+        String detail,
+        ReplicaCondition condition) {
+    /** Creates a status with the normal condition. */
+    public GroupStatus(
+            long groupId, State state, GroupPlacement placement, Status replica, long appliedIndex, String detail) {
+        this(groupId, state, placement, replica, appliedIndex, detail, ReplicaCondition.NORMAL);
+    }
+
     /** The state of a group on a host. */
     public enum State {
         /** The host knows no such group. */

@@ -3,11 +3,13 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.digest.DigestOptions;
 
 /** The state that the parts of a host share. */
 final class HostContext {
     final Member self;
     final HostOptions options;
+    final DigestOptions digests;
     final HostPorts ports;
     final GroupScheduler groups;
     final Peers peers;
@@ -27,13 +29,14 @@ final class HostContext {
     boolean draining;
     private long seed;
 
-    HostContext(Member self, long seed, HostOptions options, HostPorts ports) {
+    HostContext(Member self, long seed, HostOptions options, DigestOptions digests, HostPorts ports) {
         this.self = self;
         this.seed = seed;
         this.options = options;
+        this.digests = digests;
         this.ports = ports;
         groups = new GroupScheduler(options.limits(), this::probe);
-        peers = new Peers(this);
+        peers = new Peers(this, seed);
         fences = new RecoveryFences(this);
         throttle = new SnapshotThrottle(options);
         requestMemory = new FairShare(options.memoryPartBytes());

@@ -1,7 +1,9 @@
 package dev.seaworthy.engine.group;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.DiskCondition;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * A host's status with the further facts that its health checks need. Immutable. Not part of the supported API.
@@ -9,9 +11,18 @@ import java.util.List;
  * @param opening how many of the replicas that the host found at its start, the catalog's too, have not been opened, or
  *     have not caught up yet; without those that have long had no leader
  * @param recovering how many replicas may have lost acknowledged data, and do not vote until they have it again
+ * @param stalled how many other replicas apply none of the entries that their groups have committed
+ * @param divergences by group, what the replicas of this host know about any host; only groups that have some
  * @param damaged the groups whose last checkpoint on this host has failed its verification
  * @param disk {@code OK}, {@code STALLED} or {@code FULL}
  * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
  */
 public record HostHealth(
-        HostStatus status, int opening, int recovering, List<Long> damaged, DiskCondition disk, long usableBytes) {}
+        HostStatus status,
+        int opening,
+        int recovering,
+        int stalled,
+        SortedMap<Long, List<Divergence>> divergences,
+        List<Long> damaged,
+        DiskCondition disk,
+        long usableBytes) {}

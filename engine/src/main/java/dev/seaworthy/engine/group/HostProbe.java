@@ -16,5 +16,7 @@ public enum HostProbe {
     LEADER_BALANCED,
     CHUNK_THROTTLED,
     SLOW_GROUP_POSTPONED,
-    REQUEST_OVER_FAIR_SHARE
+    REQUEST_OVER_FAIR_SHARE,
+    /** A host whose disk was rolled back takes a boot above those of its earlier processes. */
+    BOOT_RAISED
 }

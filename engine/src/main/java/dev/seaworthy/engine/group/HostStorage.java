@@ -42,7 +42,13 @@ public interface HostStorage {
         void discardIncoming();
     }
 
-    /** A number that is larger after every start of the host, whatever its disk has lost; at least 1. */
+    /** How many boots a process can choose from. */
+    int BOOTS_PER_START = 1 << 12;
+
+    /**
+     * The highest boot of this process. It grows by at least {@link #BOOTS_PER_START} with every start, whatever the
+     * disk has lost, unless the whole disk is rolled back.
+     */
     long boot();
 
     /**

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.wire.ServiceFrame;
@@ -19,16 +20,35 @@ final class Peers {
 
     private final HostContext host;
     private final Limits limits;
-    private final long boot;
+    private final long bootOffset;
     private final TreeMap<Long, PeerProcess> peers = new TreeMap<>();
     private Configuration hosts = Configuration.NONE;
+    private long boot;
     private long sequence;
     private long checkedNanos;
 
-    Peers(HostContext host) {
+    Peers(HostContext host, long seed) {
         this.host = host;
         limits = host.options.limits();
-        boot = host.ports.storage().boot();
+        // Random, so that two processes that start from the same image of a disk differ.
+        bootOffset = Math.floorMod(Digest.mix(seed), HostStorage.BOOTS_PER_START);
+        boot = host.ports.storage().boot() - bootOffset;
+    }
+
+    /** The number by which other hosts tell this process from earlier ones, and ignore those. */
+    long boot() {
+        return boot;
+    }
+
+    /** A boot of this host is known elsewhere. It is higher than that of this process only after a rollback. */
+    void onOwnBootSeen(long seen) {
+        if (seen > boot) {
+            host.probe(HostProbe.BOOT_RAISED);
+            boot = seen + 1 + bootOffset;
+            // The others take this for a restart, and drop the resignations that they owe this process.
+            List.copyOf(peers.values())
+                    .forEach(peer -> replace(new PeerProcess(peer.host, PeerProcess.UNKNOWN_BOOT, host.now)));
+        }
     }
 
     Collection<PeerProcess> all() {

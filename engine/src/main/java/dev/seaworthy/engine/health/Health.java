@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.health;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
@@ -12,16 +13,21 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Judges the health of a member or a host by its status. Pure functions. */
 public final class Health {
     public static final String LINEARIZABLE_READ = "linearizable_read";
     public static final String SERIALIZABLE_READ = "serializable_read";
     public static final String DATA_CORRUPTION = "data_corruption";
+    public static final String PROGRESS = "progress";
+
+    /** What is wrong with a replica that is stalled. */
+    public static final String STALLED = "it does not apply the entries that are committed";
 
     /** The checks that {@code /readyz} consists of. */
     public static final List<String> READINESS =
-            List.of("replica", "member", "leader", "disk", "groups", LINEARIZABLE_READ);
+            List.of("replica", "member", "leader", "disk", "groups", PROGRESS, LINEARIZABLE_READ);
 
     /** The checks that are made only on request. */
     public static final List<String> OPTIONAL = List.of(SERIALIZABLE_READ, DATA_CORRUPTION, "non_learner");
@@ -55,6 +61,7 @@ public final class Health {
         DiskCondition disk = now.disk();
         List<HealthCheckResult> checks =
                 new ArrayList<>(List.of(replica(now), member(replica, now.promotion()), leader(replica), disk(disk)));
+        checks.add(new HealthCheckResult(PROGRESS, now.condition().stalled() ? STALLED : ""));
         if (now.provisional() && replica.leaderId() != 0) {
             // The probe's own read could succeed before the one that ends the provisional state.
             checks.add(new HealthCheckResult(LINEARIZABLE_READ, "it has not caught up since its start"));
@@ -78,12 +85,41 @@ public final class Health {
                         new HealthCheckResult("leader", knowsLeader ? "" : "no replica knows a leader"),
                         disk(health.disk()),
                         groups(health),
-                        new HealthCheckResult(
-                                DATA_CORRUPTION,
-                                health.damaged().isEmpty()
-                                        ? ""
-                                        : "the databases of groups " + health.damaged() + " are damaged")),
+                        progress(health),
+                        new HealthCheckResult(DATA_CORRUPTION, corruption(health))),
                 health.disk() == DiskCondition.FULL);
+    }
+
+    private static HealthCheckResult progress(HostHealth health) {
+        return new HealthCheckResult(
+                PROGRESS,
+                health.stalled() > health.status().groups() / 2
+                        ? health.stalled() + " replicas do not apply the entries that are committed"
+                        : "");
+    }
+
+    private static String corruption(HostHealth health) {
+        if (!health.damaged().isEmpty()) {
+            return "the databases of groups " + health.damaged() + " are damaged";
+        }
+        long self = health.status().self().nodeId();
+        List<Long> diverged = health.divergences().entrySet().stream()
+                .filter(group -> group.getValue().stream()
+                        .anyMatch(it -> it.isOfState() && it.member().nodeId() == self))
+                .map(Map.Entry::getKey)
+                .toList();
+        return diverged.isEmpty() ? "" : "its state of groups " + diverged + " differs from that of other hosts";
+    }
+
+    private static String corruption(MemberHealth now) {
+        return now.condition().divergences().stream()
+                .filter(it -> it.isOfState() && it.member().equals(now.replica().self()))
+                .map(Divergence::describe)
+                .findAny()
+                .orElse(
+                        now.databaseDamaged()
+                                ? "a checkpoint of its database is damaged"
+                                : replica(now).trouble());
     }
 
     private static HealthCheckResult groups(HostHealth health) {
@@ -108,8 +144,7 @@ public final class Health {
                 new HealthCheckResult(
                         SERIALIZABLE_READ,
                         trouble.isEmpty() && now.provisional() ? "it has not caught up since its start" : trouble),
-                new HealthCheckResult(
-                        DATA_CORRUPTION, now.databaseDamaged() ? "a checkpoint of its database is damaged" : trouble),
+                new HealthCheckResult(DATA_CORRUPTION, corruption(now)),
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));
     }
 

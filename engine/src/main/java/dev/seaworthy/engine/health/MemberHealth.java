@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.health;
 
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Status;
@@ -14,6 +15,7 @@ import dev.seaworthy.engine.core.Status;
  */
 public record MemberHealth(
         Status replica,
+        ReplicaCondition condition,
         DiskCondition disk,
         boolean running,
         HaltCode halt,

@@ -21,9 +21,11 @@ final class Applier {
     private final Ports ports;
     private final IncrementalWork work;
     private final ExternalState external;
+    private final ApplyListener listener;
     private final SnapshotSchedule schedule;
     private final boolean takesSnapshots;
     private long appliedIndex;
+    private long steps;
     /** Index of the last entry of the newest snapshot, whether saved, being saved or restored. */
     private long snapshotIndex;
 
@@ -61,11 +63,8 @@ final class Applier {
      */
     Applier(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         this.ports = ports;
-        external = extensions.stream()
-                .filter(ExternalState.class::isInstance)
-                .map(ExternalState.class::cast)
-                .findFirst()
-                .orElse(NoExternalState.INSTANCE);
+        external = ReplicaExtension.find(extensions, ExternalState.class).orElse(NoExternalState.INSTANCE);
+        listener = ReplicaExtension.find(extensions, ApplyListener.class).orElse(ApplyListener.NONE);
         work = IncrementalWork.of(ports.stateMachine());
         schedule = new SnapshotSchedule(options);
         takesSnapshots = Capabilities.have(options.core().capabilities(), Capabilities.SNAPSHOT);
@@ -89,6 +88,11 @@ final class Applier {
 
     ExternalState external() {
         return external;
+    }
+
+    /** Grows with every entry, step of an entry, and snapshot that the state machine has taken. */
+    long steps() {
+        return steps;
     }
 
     long appliedTerm() {
@@ -192,6 +196,7 @@ final class Applier {
         snapshotIndex = appliedIndex;
         schedule.onSnapshotTaken();
         schedule.onSnapshotSize(snapshot.bytes());
+        steps++;
         ports.observer().onRestored(snapshot);
         return null;
     }
@@ -203,20 +208,24 @@ final class Applier {
      */
     String apply(LogEntry entry, PendingOperations waiting) {
         assert entry.index() == appliedIndex + 1 : "entry " + entry.index() + " follows " + appliedIndex;
+        steps++;
+        boolean isCommand = entry.kind() == EntryKind.COMMAND;
         byte[] result = null;
-        if (entry.kind() == EntryKind.COMMAND) {
-            try {
-                if (!work.prepare(entry.index(), entry.timeNanos(), entry.payload())) {
-                    return null;
-                }
+        try {
+            if (isCommand && !work.prepare(entry.index(), entry.timeNanos(), entry.payload())) {
+                return null;
+            }
+            listener.beforeApply(entry);
+            if (isCommand) {
                 result = DefensiveCopies.apply(ports.stateMachine(), entry.index(), entry.timeNanos(), entry.payload());
-            } catch (Exception e) { // other languages throw checked exceptions without declaring them
-                return "the state machine failed at entry " + entry.index() + " of term " + entry.term() + ": " + e;
             }
-            if (result == null) {
-                return "the state machine answered entry " + entry.index() + " of term " + entry.term()
-                        + " with null: where there is nothing to say, an answer is an empty array";
-            }
+            listener.afterApply(entry, result);
+        } catch (Exception e) { // other languages throw checked exceptions without declaring them
+            return "the state machine failed at entry " + entry.index() + " of term " + entry.term() + ": " + e;
+        }
+        if (isCommand && result == null) {
+            return "the state machine answered entry " + entry.index() + " of term " + entry.term()
+                    + " with null: where there is nothing to say, an answer is an empty array";
         }
         appliedIndex++;
         schedule.onApplied(entry);

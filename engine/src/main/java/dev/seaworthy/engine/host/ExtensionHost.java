@@ -1,5 +1,8 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
@@ -92,10 +95,35 @@ public final class ExtensionHost {
         return ports.transport().admitsChunk(to, bytes);
     }
 
-    /** Sends a message, which may be lost. A member that does not know its type refuses it as malformed. */
+    /** Whether a member is known to ignore the messages that are newer than its release. */
+    public boolean acceptsNewMessages(Member member) {
+        return replica.features().bothHave(member, ProtocolFeature.NEW_MESSAGES);
+    }
+
+    /** A random number that tells this replica from the earlier ones of its member. */
+    public long processId() {
+        return replica.seed();
+    }
+
+    /** Sets the divergences in the replica's {@linkplain Replica#condition condition}. */
+    public void reportDivergences(List<Divergence> divergences) {
+        replica.conditions().setDivergences(divergences);
+    }
+
+    /** Saves in the next run whether the replica has {@linkplain HardState#diverged diverged}. */
+    public void saveDiverged(boolean diverged) {
+        execute(() -> core().onDivergence(now(), diverged));
+    }
+
+    /** Halts the replica in its next run. */
+    public void halt(HaltCode code, String evidence) {
+        execute(() -> core().onFailure(now(), code, evidence));
+    }
+
+    /** Sends a message, which may be lost. */
     public void send(Member to, ExtensionMessage type, Encodable body) {
         byte[] bytes = Encodable.toBytes(out -> {
-            out.writeByte(type.code());
+            type.writeTo(out);
             body.writeTo(out);
         });
         ServiceFrame frame = new ServiceFrame(core().self(), to, core().term(), ByteBuffer.wrap(bytes), true);
@@ -106,15 +134,15 @@ public final class ExtensionHost {
     boolean deliver(ByteBuffer bytes, List<ReplicaExtension> extensions) {
         try {
             ServiceFrame frame = ServiceFrame.decode(bytes);
+            ExtensionMessage type = ExtensionMessage.read(frame.body());
+            if (type == null) {
+                return false;
+            }
             byte[] body = new byte[frame.body().remaining()];
             frame.body().get(body);
-            ExtensionMessage type = ExtensionMessage.of(body.length == 0 ? -1 : body[0]);
             if (frame.to().equals(core().self()) && frame.term() == core().term() && !core().isHalted()) {
                 for (ReplicaExtension extension : extensions) {
-                    extension.onMessage(
-                            frame.from(),
-                            type,
-                            new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
+                    extension.onMessage(frame.from(), type, new DataInputStream(new ByteArrayInputStream(body)));
                 }
             }
             return true;

@@ -1,10 +1,18 @@
 package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.wire.ServiceFrame;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The types of messages between {@link ReplicaExtension}s. Their order is part of the wire format. */
+/**
+ * The types of messages between {@link ReplicaExtension}s. A type's position is its code, and the first byte of the
+ * message.
+ *
+ * <p>Releases 0.3.0 and 0.4.0 count unknown codes as damaged frames. The types from {@link #LEVEL_REQUEST} on are
+ * therefore sent as a {@link #VERSION_REPLY} whose round, 64 bits, is the negated code, which those releases ignore.
+ */
 public enum ExtensionMessage {
     /** The leader asks which version of the application a member supports. */
     VERSION_REQUEST,
@@ -37,32 +45,49 @@ public enum ExtensionMessage {
     /** A replica asks for another's protocol level. */
     LEVEL_REQUEST,
     /** That level. */
-    LEVEL_REPLY;
+    LEVEL_REPLY,
+    /** What the receiver has once acknowledged to the sender, and seems to lack now. */
+    ACKNOWLEDGMENT_CHECK,
+    /** A member sends its leader the digests of what it has applied. */
+    DIGEST_REPORT,
+    /** The leader acknowledges those, and lists the members that differ. */
+    DIGEST_VERDICT,
+    /** Stands for every message of a newer release. It is never sent, and stays last. */
+    UNKNOWN;
 
     private static final List<ExtensionMessage> BY_CODE = List.of(values());
 
-    /** The first byte of the message. */
-    int code() {
-        return BY_CODE.indexOf(this);
+    /** Writes the bytes with which the message begins. */
+    void writeTo(DataOutputStream out) throws IOException {
+        if (compareTo(LEVEL_REQUEST) < 0) {
+            out.writeByte(BY_CODE.indexOf(this));
+        } else {
+            VERSION_REPLY.writeTo(out);
+            out.writeLong(-BY_CODE.indexOf(this));
+        }
+    }
+
+    /** Consumes the bytes with which a message begins. Returns null if they are malformed. */
+    public static ExtensionMessage read(ByteBuffer body) {
+        ExtensionMessage type = body.hasRemaining() ? byCode(body.get(), null) : null;
+        boolean isWrapped =
+                type == VERSION_REPLY && body.remaining() >= Long.BYTES && body.getLong(body.position()) < 0;
+        return isWrapped ? byCode(-body.getLong(), UNKNOWN) : type;
+    }
+
+    private static ExtensionMessage byCode(long code, ExtensionMessage otherwise) {
+        return code >= 0 && code < BY_CODE.size() - 1 ? BY_CODE.get((int) code) : otherwise;
     }
 
     /** Whether a whole frame says that it holds such a message. It may still be damaged. */
     public boolean isTypeOf(ByteBuffer frame) {
-        return ServiceFrame.isForExtension(frame) && ServiceFrame.firstByteOf(frame) == code();
+        return ServiceFrame.isForExtension(frame) && read(ServiceFrame.bodyOf(frame)) == this;
     }
 
     /** The same for the result of {@link ServiceFrame#encode}, or a whole frame in one buffer. */
     public boolean isTypeOf(ByteBuffer[] parts) {
         return parts.length == 1
                 ? isTypeOf(parts[0])
-                : ServiceFrame.isForExtension(parts[0]) && parts[1].get(parts[1].position()) == code();
-    }
-
-    /** @throws IllegalArgumentException if no message begins with this byte */
-    public static ExtensionMessage of(int code) {
-        if (code < 0 || code >= BY_CODE.size()) {
-            throw new IllegalArgumentException("unknown type of message: " + code);
-        }
-        return BY_CODE.get(code);
+                : ServiceFrame.isForExtension(parts[0]) && read(parts[1].duplicate()) == this;
     }
 }

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 /**
  * Finds out which features of the protocol another replica has. Servers and hosts announce them as
  * {@link Capabilities}. Where those bits belong to an application, a replica asks for the other's protocol level
- * instead. It does so only when it needs to know, so an idle cluster sends nothing. Older releases refuse the request
- * as malformed, and continue.
+ * instead. It does so only when it needs to know, and at most once per election timeout. Older releases do not answer.
  *
  * <p>Release 0.4.0 sets two of the application's bits, whatever its application supports. A replica that has both is
  * therefore reported without them until it has answered. Not thread safe, and not part of the supported API.
@@ -49,11 +48,7 @@ public final class FeatureNegotiator implements ReplicaExtension {
 
     /** The one among these extensions, or else one that gives all bits the meaning of their constants. */
     static FeatureNegotiator among(List<ReplicaExtension> extensions) {
-        return extensions.stream()
-                .filter(FeatureNegotiator.class::isInstance)
-                .map(FeatureNegotiator.class::cast)
-                .findFirst()
-                .orElseGet(() -> new FeatureNegotiator(false));
+        return ReplicaExtension.find(extensions, FeatureNegotiator.class).orElseGet(() -> new FeatureNegotiator(false));
     }
 
     @Override

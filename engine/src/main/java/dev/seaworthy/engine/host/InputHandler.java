@@ -72,6 +72,10 @@ final class InputHandler implements Input.Handler {
         replica.carryOut();
         effects.onInputHandled();
         replica.fullDisks().update();
+        if (message.to().equals(core.self())) {
+            replica.rollbacks().onReceived(message);
+            replica.conditions().onReceived(message);
+        }
     }
 
     @Override

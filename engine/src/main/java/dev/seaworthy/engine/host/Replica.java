@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Admission;
 import dev.seaworthy.engine.core.CoreStart;
 import dev.seaworthy.engine.core.DiskCondition;
@@ -48,6 +49,8 @@ public final class Replica {
     private final ExtensionHost host;
     private final FullDiskPolicy fullDisks;
     private final FeatureNegotiator features;
+    private final RollbackDetector rollbacks;
+    private final ConditionTracker conditions;
     private final SlowLeaderPolicy slowLeaders = new SlowLeaderPolicy();
     private final EffectRunner.Parts parts;
     private final EffectRunner effects;
@@ -69,10 +72,18 @@ public final class Replica {
     public Replica(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         fullDisks = new FullDiskPolicy(ports.store(), List.copyOf(extensions));
         features = FeatureNegotiator.among(extensions);
+        rollbacks = new RollbackDetector(ports.observer());
+        conditions = new ConditionTracker(ports.observer());
         // The negotiator is last, so that it sends the requests that the others cause in the same run.
         this.extensions = Stream.concat(
                         extensions.stream().filter(it -> !it.equals(features)),
-                        Stream.of(fullDisks, new LatencyProbes(slowLeaders::suspectsLeader), slowLeaders, features))
+                        Stream.of(
+                                fullDisks,
+                                new LatencyProbes(slowLeaders::suspectsLeader),
+                                slowLeaders,
+                                rollbacks,
+                                conditions,
+                                features))
                 .toList();
         this.options = options;
         this.ports = ports;
@@ -311,6 +322,16 @@ public final class Replica {
         return core;
     }
 
+    /** The faults that the replica knows of, as of its last run. */
+    public ReplicaCondition condition() {
+        return conditions.condition(core.status());
+    }
+
+    /** The same as {@link ReplicaCondition#stalled}, in constant time. */
+    public boolean isStalled() {
+        return conditions.isStalled();
+    }
+
     /** The capabilities that this replica's frames announce. */
     public int capabilities() {
         return options.core().capabilities();
@@ -342,6 +363,18 @@ public final class Replica {
 
     FeatureNegotiator features() {
         return features;
+    }
+
+    ConditionTracker conditions() {
+        return conditions;
+    }
+
+    RollbackDetector rollbacks() {
+        return rollbacks;
+    }
+
+    long seed() {
+        return options.core().seed();
     }
 
     FullDiskPolicy fullDisks() {

@@ -1,9 +1,11 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
+import java.util.List;
 
 /**
  * What a host of many groups needs of each replica, beyond its inputs. Not thread safe, and not part of the supported
@@ -42,6 +44,11 @@ public final class ReplicaControl {
     /** Whether a membership change waits for its roll call, and so for the core's timers. */
     public boolean awaitsRollCall() {
         return !replica.parts().changes().isEmpty();
+    }
+
+    /** The divergences of the replica's {@linkplain Replica#condition condition}, in constant time. */
+    public List<Divergence> divergences() {
+        return replica.conditions().divergences();
     }
 
     /** See {@link ExternalState#hasFailedVerification}. */

@@ -3,12 +3,19 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.Member;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Deterministic logic that runs inside a replica's loop, whatever runtime drives that. Called on the replica's thread.
  * Not part of the supported API.
  */
 public interface ReplicaExtension {
+    /** The first of these extensions that has this type. */
+    static <T> Optional<T> find(List<ReplicaExtension> extensions, Class<T> type) {
+        return extensions.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
     /** Called once, before all other methods. */
     void start(ExtensionHost host);
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
@@ -36,6 +37,18 @@ public interface ReplicaObserver {
 
     /** The store reported the condition of its disk. */
     default void onDiskCondition(DiskCondition condition) {}
+
+    /**
+     * The replica has become {@linkplain dev.seaworthy.engine.condition.ReplicaCondition#stalled stalled}, or applies
+     * entries again.
+     */
+    default void onStalled(boolean stalled) {}
+
+    /** The replica has learned that a member, possibly this one, differs from others. */
+    default void onDivergence(Divergence divergence) {}
+
+    /** The replica's disk has gone back in time, and a recovery begins. The evidence is for people to read. */
+    default void onRollback(String evidence) {}
 
     /** The replica has hit a {@link dev.seaworthy.engine.core.probe.ReplicaProbe}. */
     default void onProbe(Enum<?> probe) {}

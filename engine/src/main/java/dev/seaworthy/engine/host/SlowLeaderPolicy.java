@@ -162,7 +162,9 @@ final class SlowLeaderPolicy implements ReplicaExtension {
     private void probe(Member member) {
         host.send(member, ExtensionMessage.LATENCY_PROBE, out -> {
             out.writeLong(roundNumber);
-            out.writeLong(round.index);
+            // A stalled follower's own index is old, possibly because it waits for a checkpoint from the slow leader.
+            out.writeLong(
+                    host.replica().isStalled() ? host.replica().conditions().knownCommitIndex() : round.index);
         });
     }
 

@@ -27,9 +27,9 @@ public record ServiceFrame(Member from, Member to, long term, ByteBuffer body, b
         return hasType(frame, FrameCodec.EXTENSION);
     }
 
-    /** The first byte of a whole frame's body; -1 if it has none. */
-    public static int firstByteOf(ByteBuffer frame) {
-        return frame.remaining() > FrameCodec.HEAD_BYTES ? frame.get(frame.position() + FrameCodec.HEAD_BYTES) : -1;
+    /** The body of a whole frame that may be damaged; empty if it has none. */
+    public static ByteBuffer bodyOf(ByteBuffer frame) {
+        return frame.duplicate().position(Math.min(frame.limit(), frame.position() + FrameCodec.HEAD_BYTES));
     }
 
     /** The capabilities that a frame announces, which has been decoded without an error. */

@@ -100,7 +100,7 @@ class DatabaseTest {
     }
 
     private byte[] apply(Database database, ApplicationCommand... commands) throws Exception {
-        return database.apply(entries(commands), CommandPrefix.NONE).get(0);
+        return database.apply(entries(commands), CommandPrefix.NONE).get(0).bytes();
     }
 
     private List<LogEntry> entries(ApplicationCommand... commands) {

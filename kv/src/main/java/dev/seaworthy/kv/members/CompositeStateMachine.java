@@ -2,6 +2,7 @@ package dev.seaworthy.kv.members;
 
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -29,7 +30,7 @@ import java.util.function.Consumer;
  *
  * <p>Like every state machine, called only on the replica's thread.
  */
-public final class CompositeStateMachine implements StateMachine, IncrementalWork {
+public final class CompositeStateMachine implements StateMachine, IncrementalWork, DigestSource.Provider {
     /** Marks the commands and queries for the application. */
     public static final CommandPrefix APPLICATION = CommandPrefix.of((byte) 'S');
 
@@ -269,6 +270,11 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     @Override
     public long lastApplied() {
         return lastApplied;
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        return new CompositeDigests(this, hasApplication() ? application().digestSource() : DigestSource.NONE);
     }
 
     /** True: commands are kept, and neither they nor answers are ever changed. */

@@ -1,7 +1,6 @@
 package dev.seaworthy.kv.mvcc;
 
 import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.engine.session.SetDigest;
 import dev.seaworthy.engine.session.SortedTree;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.StoreLimits;
@@ -18,12 +17,14 @@ import java.util.List;
  * @param byId every lease by its id
  * @param byDeadline the same leases, the next one to expire first
  * @param attached the pairs that have a lease, in order of leases and keys
+ * @param totals the digest of all leases
  */
 public record LeaseTable(
         boolean enabled,
         SortedTree<Long, Lease> byId,
         SortedTree<Lease, Lease> byDeadline,
-        CountedTree<StoredPair> attached) {
+        CountedTree<StoredPair> attached,
+        Totals totals) {
     /** By deadline, then by id. */
     static final Comparator<Lease> ORDER =
             Comparator.comparingLong(Lease::deadlineNanos).thenComparingLong(Lease::id);
@@ -35,10 +36,11 @@ public record LeaseTable(
             false,
             SortedTree.empty(Long::compare),
             SortedTree.empty(ORDER),
-            CountedTree.empty(BY_LEASE, StoreLimits.DEFAULT.nodeCapacity()));
+            CountedTree.empty(BY_LEASE, StoreLimits.DEFAULT.nodeCapacity()),
+            Totals.ZERO);
 
     public LeaseTable enable() {
-        return new LeaseTable(true, byId, byDeadline, attached);
+        return new LeaseTable(true, byId, byDeadline, attached, totals);
     }
 
     public Lease get(long id) {
@@ -54,7 +56,12 @@ public record LeaseTable(
     public LeaseTable with(Lease lease) {
         Lease before = byId.get(lease.id());
         SortedTree<Lease, Lease> others = before == null ? byDeadline : byDeadline.without(before);
-        return new LeaseTable(enabled, byId.with(lease.id(), lease), others.with(lease, lease), attached);
+        return new LeaseTable(
+                enabled,
+                byId.with(lease.id(), lease),
+                others.with(lease, lease),
+                attached,
+                totals.minus(totalsOf(before)).plus(totalsOf(lease)));
     }
 
     /** Removes a lease, and detaches its keys. */
@@ -63,7 +70,12 @@ public record LeaseTable(
                 enabled,
                 byId.without(lease.id()),
                 byDeadline.without(lease),
-                pairsOf(lease.id()).remainder());
+                pairsOf(lease.id()).remainder(),
+                totals.minus(totalsOf(byId.get(lease.id()))));
+    }
+
+    private static Totals totalsOf(Lease lease) {
+        return lease == null ? Totals.ZERO : Totals.of(lease.digest(), 0);
     }
 
     /** Detaches the pairs that these changes end, and attaches those that they make. Each key occurs once. */
@@ -80,7 +92,7 @@ public record LeaseTable(
         ended.sort(BY_LEASE);
         made.sort(BY_LEASE);
         return new LeaseTable(
-                enabled, byId, byDeadline, attached.withoutAll(ended).withAll(made));
+                enabled, byId, byDeadline, attached.withoutAll(ended).withAll(made), totals);
     }
 
     /** Attaches pairs to their leases. Sorts the list in place, because it may be too large to copy. */
@@ -88,7 +100,7 @@ public record LeaseTable(
         leased.sort(BY_LEASE);
         TreeBuilder<StoredPair> all = new TreeBuilder<>(attached);
         leased.forEach(all::add);
-        return new LeaseTable(enabled, byId, byDeadline, all.build());
+        return new LeaseTable(enabled, byId, byDeadline, all.build(), totals);
     }
 
     private static void addIfLeased(StoredPair pair, List<StoredPair> leased) {
@@ -114,8 +126,6 @@ public record LeaseTable(
         if (!enabled) {
             return larger;
         }
-        SetDigest leases = new SetDigest();
-        byId.forEach(entry -> leases.add(entry.value().digest()));
-        return leases.addTo(new Digest(larger.high(), larger.low()));
+        return totals.addTo(new Digest(larger.high(), larger.low()));
     }
 }

@@ -20,7 +20,7 @@ public record Totals(long count, long high, long low, long footprint) {
         return pair == null ? ZERO : of(pair.digest(), pair.footprint());
     }
 
-    private static Totals of(StateDigest digest, long footprint) {
+    static Totals of(StateDigest digest, long footprint) {
         return new Totals(1, digest.high(), digest.low(), footprint);
     }
 

@@ -65,7 +65,7 @@ final class CallGate {
         AdmissionControl queue = queue(route.kind());
         if (shuttingDown && isOpenEnded) {
             active.reject(Cause.STOPPED);
-        } else if (call.requiresLeader() && !server.hasLeader() && !mayResumeWatch(call.request())) {
+        } else if (call.requiresLeader() && !server.followsLeader() && !mayResumeWatch(call.request())) {
             active.reject(Cause.NO_LEADER);
         } else if (queue != null && !active.tryAdmit(queue)) {
             active.reject(
@@ -132,9 +132,8 @@ final class CallGate {
     private <R> void awaitBarrier(ActiveCall<R> call, Route<Request<R>, R> route) {
         Consumer<Outcome<byte[]>> next = read -> {
             if (read.cause() == null) {
-                startup.pass();
                 call.scope().onAbort(call::reject);
-                authenticate(call, route);
+                startup.pass(() -> authenticate(call, route));
             } else if (isWatch(call.call().request()) && !call.call().requiresLeader()) {
                 // etcd's clients end a watch permanently if it is rejected for lack of a leader.
                 call.reject(Cause.TIMED_OUT);

@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 
 /**
  * The calls that wait for other clients, and so could last indefinitely: streams and lock waits. They end when the
- * member shuts down, and those that require a leader end when there has been none for a while. They outlast an
- * election, because reopening them costs much more.
+ * member shuts down, and those that require a leader end when the member has had none for a while, or has been stalled.
+ * They outlast an election, because reopening them costs much more.
  */
 final class OpenEndedCalls {
     private final ServerContext server;
     private final Set<ActiveCall<?>> calls = new LinkedHashSet<>();
 
-    /** Null while there is a leader. */
+    /** Null while the member follows a leader. */
     private Timers.Timer gracePeriod;
 
     private boolean isGracePeriodOver;
@@ -31,18 +31,18 @@ final class OpenEndedCalls {
         call.onEnd(() -> calls.remove(call));
     }
 
-    /** Whether the member has had no leader for so long that it has ended the calls that require one. */
+    /** Whether the member has followed no leader for so long that it has ended the calls that require one. */
     boolean isGracePeriodOver() {
         return isGracePeriodOver;
     }
 
     /** Called after the replica has run. */
     void afterRun() {
-        isGracePeriodOver &= !server.hasLeader();
-        if (server.hasLeader() && gracePeriod != null) {
+        isGracePeriodOver &= !server.followsLeader();
+        if (server.followsLeader() && gracePeriod != null) {
             gracePeriod.cancel();
             gracePeriod = null;
-        } else if (!server.hasLeader() && gracePeriod == null) {
+        } else if (!server.followsLeader() && gracePeriod == null) {
             gracePeriod = server.timers().scheduleAfter(server.limits().calls().leaderGraceNanos(), () -> {
                 gracePeriod = null;
                 isGracePeriodOver = true;

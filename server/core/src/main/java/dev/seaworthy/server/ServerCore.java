@@ -5,6 +5,7 @@ import dev.seaworthy.engine.application.ClusterTracker;
 import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.host.PreferredLeaderPolicy;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -32,6 +33,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Makes every decision about the calls of a member's clients. Deterministic: the same inputs at the same times have the
@@ -46,6 +48,7 @@ import java.util.List;
 public final class ServerCore implements ReplicaService {
     private final ServerOptions options;
     private final ServerPorts ports;
+    private final Optional<DigestChecker> digests;
     private final Timers timers = new Timers();
     private final ScopeRegistry scopes;
     private final ServedStore store;
@@ -85,10 +88,13 @@ public final class ServerCore implements ReplicaService {
      * Creates a core that has not started.
      *
      * @param machine an empty state machine, which nothing else may change from now on
+     * @param digests the checker for that state machine
      */
-    public ServerCore(ServerOptions options, CompositeStateMachine machine, ServerPorts ports) {
+    public ServerCore(
+            ServerOptions options, CompositeStateMachine machine, ServerPorts ports, Optional<DigestChecker> digests) {
         this.options = options;
         this.ports = ports;
+        this.digests = digests;
         store = new ServedStore(machine, timers, ports.observer());
         scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
         extensions.add(new LeadershipTracker(ports.observer()));
@@ -98,6 +104,7 @@ public final class ServerCore implements ReplicaService {
         if (store.hasApplication()) {
             extensions.addAll(ApplicationRuntime.extensions(store.application(), CompositeStateMachine.APPLICATION));
         }
+        digests.ifPresent(extensions::add);
     }
 
     @Override
@@ -132,7 +139,7 @@ public final class ServerCore implements ReplicaService {
         replica = started;
         timers.setNow(now);
         ServerContext context = new ServerContext(replica, store, timers, scopes, options, ports);
-        subsystems = new Subsystems(context, transport, replica.capabilities());
+        subsystems = new Subsystems(context, transport, replica.capabilities(), digests);
     }
 
     /** Submits a call. The listener gets its outcome, unless the process ends first. */

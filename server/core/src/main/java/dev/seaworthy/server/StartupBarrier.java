@@ -1,8 +1,10 @@
 package dev.seaworthy.server;
 
+import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.server.lease.KeepAliveBatcher;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
+import java.util.Optional;
 
 /**
  * Finds out when this member has caught up with the cluster for the first time since its start. Before that, its state
@@ -12,9 +14,11 @@ import dev.seaworthy.server.state.ServerContext;
 final class StartupBarrier {
     private final ServerContext server;
     private final KeepAliveBatcher keepAlives;
+    private final Optional<DigestChecker> digests;
     private boolean passed;
 
-    StartupBarrier(ServerContext server, KeepAliveBatcher keepAlives) {
+    StartupBarrier(ServerContext server, KeepAliveBatcher keepAlives, Optional<DigestChecker> digests) {
+        this.digests = digests;
         this.server = server;
         this.keepAlives = keepAlives;
     }
@@ -30,15 +34,24 @@ final class StartupBarrier {
         }
         ReplicaRead.detachedBarrier(server, read -> {
             if (read.cause() == null) {
-                pass();
+                pass(() -> {});
             } else {
                 server.timers().scheduleAfter(server.limits().calls().pauseNanos(), this::start);
             }
         });
     }
 
-    /** Called when a linearizable read has succeeded. */
-    void pass() {
+    /** Called when a linearizable read has succeeded. Runs the action when the initial check of the state has ended. */
+    void pass(Runnable action) {
+        if (passed || digests.map(DigestChecker::passesInitialCheck).orElse(true)) {
+            pass();
+            action.run();
+        } else {
+            server.timers().scheduleAfter(server.limits().calls().pauseNanos(), () -> pass(action));
+        }
+    }
+
+    private void pass() {
         if (!passed) {
             passed = true;
             server.observer().onCaughtUp();

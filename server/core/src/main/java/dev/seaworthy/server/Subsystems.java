@@ -2,6 +2,7 @@ package dev.seaworthy.server;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.CallListener;
@@ -39,6 +40,7 @@ import dev.seaworthy.server.read.QueryExecutor;
 import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Writer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The parts of a started core, wired together. */
@@ -64,7 +66,7 @@ final class Subsystems {
     private boolean shuttingDown;
 
     /** Creates the parts and starts their background tasks. */
-    Subsystems(ServerContext server, Transport transport, int capabilities) {
+    Subsystems(ServerContext server, Transport transport, int capabilities, Optional<DigestChecker> digests) {
         this.server = server;
         ids = new SeededIds(server.options().seed());
         proposer = new Proposer(server);
@@ -80,7 +82,7 @@ final class Subsystems {
         lockWaiters = new KeyWaiters(server);
         tokens = new TokenLeases(server, writer, keepAlives);
         passwords = new PasswordHandler(server, writer, tokens);
-        StartupBarrier startup = new StartupBarrier(server, keepAlives);
+        StartupBarrier startup = new StartupBarrier(server, keepAlives, digests);
         gate = new CallGate(server, startup, tokens);
 
         router.addKeys(new KvHandler(server, writer, queries), queries);

@@ -8,6 +8,8 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
@@ -77,7 +79,7 @@ final class TestCluster {
     /** A frame on its way. */
     record Sent(long from, long to, ByteBuffer frame) {
         boolean isForwarding() {
-            return ServiceFrame.is(frame);
+            return ServiceFrame.is(frame) && !ServiceFrame.isForExtension(frame);
         }
     }
 
@@ -103,6 +105,7 @@ final class TestCluster {
 
     long now;
     private final StoreLimits storeLimits;
+    private final DigestOptions digests;
 
     private final List<Node> nodes = new ArrayList<>();
     private List<Sent> flying = new ArrayList<>();
@@ -118,20 +121,26 @@ final class TestCluster {
     }
 
     TestCluster(CompactionPolicy compaction, boolean isNew, StoreLimits storeLimits) {
-        this(compaction, isNew, storeLimits, id -> null);
+        this(compaction, isNew, storeLimits, id -> null, DigestOptions.DEFAULT);
         electFirstNode();
     }
 
     /** Starts members with applications, and does not run them yet. */
     TestCluster(LongFunction<StateMachine> applications) {
-        this(null, false, StoreLimits.DEFAULT, applications);
+        this(applications, DigestOptions.DEFAULT);
+    }
+
+    TestCluster(LongFunction<StateMachine> applications, DigestOptions digests) {
+        this(null, false, StoreLimits.DEFAULT, applications, digests);
     }
 
     private TestCluster(
             CompactionPolicy compaction,
             boolean isNew,
             StoreLimits storeLimits,
-            LongFunction<StateMachine> applications) {
+            LongFunction<StateMachine> applications,
+            DigestOptions digests) {
+        this.digests = digests;
         this.storeLimits = storeLimits;
         Configuration members = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
         for (long id = 1; id <= 3; id++) {
@@ -279,13 +288,20 @@ final class TestCluster {
                             false,
                             compaction),
                     machine,
-                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this));
+                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this),
+                    DigestChecker.of(machine.digestSource(), digests));
             Limits limits = Limits.DEFAULT
                     .withTimeoutsNanos(100 * MILLI, 500 * MILLI, 1_000 * MILLI)
                     .withCommitDelayNanos(1);
             replica = new Replica(
                     new ReplicaOptions(
-                            new CoreOptions(member(id), limits, id, 0, null, Capabilities.ALL | core.capabilities()),
+                            new CoreOptions(
+                                    member(id),
+                                    limits,
+                                    id,
+                                    0,
+                                    null,
+                                    Capabilities.ALL | Capabilities.LATENCY_PROBES | core.capabilities()),
                             100_000,
                             1 << 30),
                     new Ports(this, new UnfinishedSnapshots(), this, core.stateMachine(), ReplicaObserver.NONE),

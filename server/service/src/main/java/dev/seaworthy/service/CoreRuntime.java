@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -85,7 +86,8 @@ final class CoreRuntime implements AutoCloseable {
                         tuning.api().autoCompaction().policy()),
                 machine,
                 new ServerPorts(
-                        workers, relay, new Passwords(tuning.api().bcryptCost()), MemberUrls::canonical, events));
+                        workers, relay, new Passwords(tuning.api().bcryptCost()), MemberUrls::canonical, events),
+                DigestChecker.of(machine.digestSource(), tuning.digests()));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
         calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax(), threads::returnToCaller);

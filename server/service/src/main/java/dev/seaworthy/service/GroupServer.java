@@ -170,6 +170,7 @@ public final class GroupServer implements AutoCloseable {
                 .shareSpaceBudget(budget -> space = budget)
                 .applications(thread -> applications(wanted, identity.clusterId(), thread))
                 .options(wanted.options)
+                .divergencePolicy(wanted.divergencePolicy)
                 .listen(wanted.bound(own))
                 .advertised(own.port() == 0 ? null : own)
                 .addresses(wanted.hosts)

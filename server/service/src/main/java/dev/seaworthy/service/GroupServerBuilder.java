@@ -4,6 +4,8 @@ import static dev.seaworthy.service.BuilderChecks.require;
 import static dev.seaworthy.service.BuilderChecks.requireLoopback;
 
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.StateMachine;
@@ -58,6 +60,7 @@ public final class GroupServerBuilder {
     Optional<TlsFiles> tls = Optional.empty();
     boolean plaintextAnywhere;
     HostOptions options = HostOptions.DEFAULT;
+    DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
     HostListener listener = HostListener.NONE;
     LongFunction<? extends StateMachine> inMemory;
     LongFunction<? extends DurableStateMachine.Factory> durable;
@@ -203,6 +206,15 @@ public final class GroupServerBuilder {
      */
     public GroupServerBuilder metricsAddress(String address) {
         metricsAddress = Optional.of(HostPort.parse(address));
+        return this;
+    }
+
+    /**
+     * What a replica of this host does when it differs from the majority; {@link DivergencePolicy#HALT_ON_STATE} by
+     * default.
+     */
+    public GroupServerBuilder divergencePolicy(DivergencePolicy policy) {
+        divergencePolicy = Objects.requireNonNull(policy, "policy");
         return this;
     }
 

@@ -20,6 +20,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.application.DurableRuntime;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.call.CallInterceptor;
+import dev.seaworthy.service.call.LoopWatchdog;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.grpc.GrpcServices;
 import dev.seaworthy.service.grpc.HealthTracker;
@@ -55,6 +56,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -186,6 +188,7 @@ public final class KvServer implements AutoCloseable {
             resources.add(node::stopNow);
 
             resources.add(listeners::shutdownNow);
+            watchLoop(Math.max(tuning.limits().electionTimeoutMaxNanos(), TimeUnit.SECONDS.toNanos(1)));
             beforeClients.run(core.calls());
             listen(options, api, member);
 
@@ -207,6 +210,15 @@ public final class KvServer implements AutoCloseable {
                 .thenRunAsync(
                         () -> dismissClients(options.requestTimeout()),
                         work -> new Thread(work, "seaworthy-removed-" + self).start());
+    }
+
+    private void watchLoop(long tickNanos) {
+        LoopWatchdog watchdog = new LoopWatchdog(core.calls()::execute, blocked -> {
+            health.onBlocked(blocked);
+            core.calls().setBlocked(blocked);
+        });
+        Future<?> unused =
+                threads.clients().scheduleWithFixedDelay(watchdog::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
     }
 
     /** Running calls get their outcomes, because one of them may have asked for the removal. */

@@ -4,6 +4,7 @@ import static dev.seaworthy.service.BuilderChecks.require;
 import static dev.seaworthy.service.BuilderChecks.requireLoopback;
 
 import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.CoreOptions;
@@ -75,6 +76,7 @@ public final class RaftServerBuilder {
     private Optional<PeerTransport> transport = Optional.empty();
     private ServiceTuning tuning = ServiceTuning.DEFAULT;
     private int electionPriority;
+    private DivergencePolicy divergencePolicy = ServiceTuning.DEFAULT.divergencePolicy();
     private Optional<ClockBound> leaseClock = Optional.empty();
     private Duration requestTimeout = Duration.ofSeconds(10);
     private Consumer<NodeHalt> haltListener = halt -> {};
@@ -252,6 +254,12 @@ public final class RaftServerBuilder {
         return this;
     }
 
+    /** What this member does when it differs from the majority; {@link DivergencePolicy#HALT_ON_STATE} by default. */
+    public RaftServerBuilder divergencePolicy(DivergencePolicy policy) {
+        divergencePolicy = Objects.requireNonNull(policy, "policy");
+        return this;
+    }
+
     /** How long a request of the {@link RaftServer} may take, including retries; 10 s by default. */
     public RaftServerBuilder requestTimeout(Duration timeout) {
         requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
@@ -323,8 +331,11 @@ public final class RaftServerBuilder {
         try {
             ServerSetup setup = new ServerSetup(
                     machine, Set.copyOf(features), Optional.of(listeners), this::configure, Capabilities.NONE);
-            RaftServer server =
-                    new RaftServer(new KvServer(options(), tuning, setup), listeners, requestTimeout, tls.isPresent());
+            RaftServer server = new RaftServer(
+                    new KvServer(options(), tuning.withDivergencePolicy(divergencePolicy), setup),
+                    listeners,
+                    requestTimeout,
+                    tls.isPresent());
             leadershipListeners.forEach(server::addLeadershipListener);
             clusterListeners.forEach(server::addClusterListener);
             server.closeOnHalt(haltListener);

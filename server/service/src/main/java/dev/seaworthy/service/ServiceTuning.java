@@ -1,6 +1,8 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.node.transport.HostPort;
 import java.time.Duration;
@@ -21,6 +23,9 @@ import java.util.Objects;
  * @param snapshotsByCost whether snapshots are spaced by their cost, as a node does by default, instead of by
  *     {@code snapshotEntries}
  * @param api options of the client API
+ * @param divergencePolicy what the member does when it differs from the majority
+ * @param initialCorruptCheck whether a member that starts lets its clients wait until a majority has confirmed its
+ *     state, for 5 s at most
  */
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
@@ -28,7 +33,9 @@ public record ServiceTuning(
         int snapshotEntries,
         Duration electionTimeout,
         boolean snapshotsByCost,
-        ApiOptions api) {
+        ApiOptions api,
+        DivergencePolicy divergencePolicy,
+        boolean initialCorruptCheck) {
     /** The default number of entries between two snapshots. */
     public static final int SNAPSHOT_ENTRIES = 100_000;
 
@@ -65,6 +72,7 @@ public record ServiceTuning(
         peerRoutes = Map.copyOf(peerRoutes);
         clientRoutes = Map.copyOf(clientRoutes);
         Objects.requireNonNull(api, "api");
+        Objects.requireNonNull(divergencePolicy, "divergencePolicy");
         if (snapshotEntries < 1) {
             throw new IllegalArgumentException("at least 1 entry lies between two snapshots, not " + snapshotEntries);
         }
@@ -72,6 +80,25 @@ public record ServiceTuning(
             throw new IllegalArgumentException(
                     "an election timeout has at least 10 ms, not " + electionTimeout.toMillis());
         }
+    }
+
+    /** Creates options with {@link DivergencePolicy#HALT_ON_STATE}, and without an initial check. */
+    public ServiceTuning(
+            Map<Long, HostPort> peerRoutes,
+            Map<Long, HostPort> clientRoutes,
+            int snapshotEntries,
+            Duration electionTimeout,
+            boolean snapshotsByCost,
+            ApiOptions api) {
+        this(
+                peerRoutes,
+                clientRoutes,
+                snapshotEntries,
+                electionTimeout,
+                snapshotsByCost,
+                api,
+                DigestOptions.DEFAULT.policy(),
+                false);
     }
 
     /** Creates options with {@link ApiOptions#DEFAULT}. */
@@ -95,7 +122,32 @@ public record ServiceTuning(
 
     /** Returns a copy with other options of the client API. */
     public ServiceTuning withApi(ApiOptions options) {
-        return new ServiceTuning(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, snapshotsByCost, options);
+        return new ServiceTuning(
+                peerRoutes,
+                clientRoutes,
+                snapshotEntries,
+                electionTimeout,
+                snapshotsByCost,
+                options,
+                divergencePolicy,
+                initialCorruptCheck);
+    }
+
+    /** Returns a copy with another divergence policy. */
+    public ServiceTuning withDivergencePolicy(DivergencePolicy policy) {
+        return new ServiceTuning(
+                peerRoutes,
+                clientRoutes,
+                snapshotEntries,
+                electionTimeout,
+                snapshotsByCost,
+                api,
+                policy,
+                initialCorruptCheck);
+    }
+
+    DigestOptions digests() {
+        return new DigestOptions(divergencePolicy, DigestOptions.DEFAULT.intervalNanos(), initialCorruptCheck);
     }
 
     /** The election timeout, extended if the largest request needs that. */

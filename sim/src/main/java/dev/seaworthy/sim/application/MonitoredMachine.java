@@ -3,6 +3,7 @@ package dev.seaworthy.sim.application;
 import static dev.seaworthy.sim.event.Sentence.index;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
  * replies of the session layer around it. If the state machine throws, this is reported as a violation before any
  * consequence of it. Not thread safe.
  */
-public final class MonitoredMachine implements StateMachine, IncrementalWork, Digested {
+public final class MonitoredMachine implements StateMachine, IncrementalWork, Digested, DigestSource.Provider {
     /** The property that a state machine answers every command and query. */
     static final String ANSWERS = "StateMachineAnswers";
 
@@ -107,6 +108,11 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
             report("while applying the command at index " + index, e);
             throw e;
         }
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        return DigestSource.of(inner);
     }
 
     @Override

@@ -244,6 +244,11 @@ public final class SimDisk {
         deferredChanges.changes().add(change);
     }
 
+    /** Whether its keys and slots are all that it holds: there is no real store behind it, and no damaged block. */
+    public boolean canBackUp() {
+        return backingStore == null && !files.hasDamagedBlock();
+    }
+
     /** Damages the disk by replacing the content of a slot. */
     public void overwrite(Slot slot, byte[] content) {
         beginDamage();

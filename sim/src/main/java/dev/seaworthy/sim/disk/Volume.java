@@ -1,7 +1,12 @@
 package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.storage.BlobStore;
+import dev.seaworthy.storage.Slot;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** The keys, slots and snapshots on one disk, which share its space. Not thread safe. */
 public final class Volume {
@@ -40,6 +45,20 @@ public final class Volume {
             completeSyncs();
             setUsableBytes(usableBytes);
         }
+    }
+
+    /** Returns what puts the present content back. Both need the power to be off. */
+    public Runnable backUp() {
+        Map<byte[], byte[]> pairs = new TreeMap<>(keys.pairs());
+        Map<Slot, byte[]> slots = new EnumMap<>(Slot.class);
+        Stream.of(Slot.values()).forEach(slot -> slots.put(slot, keys.value(slot)));
+        Runnable restoreBlobs = blobs.backUp();
+        return () -> {
+            slots.forEach(keys::overwrite);
+            keys.pairs().clear();
+            keys.pairs().putAll(pairs);
+            restoreBlobs.run();
+        };
     }
 
     /** Completes all syncs that have been requested. */

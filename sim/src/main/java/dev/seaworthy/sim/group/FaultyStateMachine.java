@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
@@ -9,7 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** A state machine in memory whose commands take time or throw when a fault says so. */
-record FaultyStateMachine(StateMachine inner, ReplicaMonitor replica) implements StateMachine, IncrementalWork {
+record FaultyStateMachine(StateMachine inner, ReplicaMonitor replica)
+        implements StateMachine, IncrementalWork, DigestSource.Provider {
     static GroupApplication installIn(GroupApplication application, ReplicaMonitor replica) {
         return application.withStateMachine(new FaultyStateMachine(application.stateMachine(), replica));
     }
@@ -22,6 +24,12 @@ record FaultyStateMachine(StateMachine inner, ReplicaMonitor replica) implements
         }
         replica.process.budget.spend(replica.group.commandNanos);
         return inner.apply(index, timeNanos, command);
+    }
+
+    @Override
+    public DigestSource digestSource() {
+        return replica.divergences()
+                .onStarting(replica.process.machine.id, DigestSource.of(inner), replica.process.digests.policy());
     }
 
     @Override

@@ -309,6 +309,11 @@ final class GroupGhost implements DurableView, ViolationSink {
         }
     }
 
+    /** Whether the node has ever run a replica. */
+    boolean hasOpened(int node) {
+        return replicas[node] != null;
+    }
+
     /** Null unless this member is running. */
     ReplicaMonitor running(Member member) {
         HostProcess process = cluster.host(member.nodeId()).process;

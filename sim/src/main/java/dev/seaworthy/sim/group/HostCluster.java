@@ -157,12 +157,16 @@ public final class HostCluster implements Cluster, ServedHosts {
     /** The operator places every group so that it survives the loss of this one host. */
     @Override
     public boolean toleratesLoss(FaultKind kind, int node) {
-        return node == scenario.hosts().fragileHost();
+        return node == scenario.hosts().fragileHost()
+                && (kind != FaultKind.ROLLBACK || host(node).toleratesRollback());
     }
 
     @Override
     public void onFaultBegun(Fault fault, int node) {
         counts.merge(counterOf(fault), 1L, Long::sum);
+        if (fault.kind() == FaultKind.DIVERGE) {
+            groups.values().forEach(group -> group.service.model.divergences().inject(node, fault));
+        }
         PartitionShape shape = fault.shape();
         if (shape == PartitionShape.ISOLATE
                 || shape == PartitionShape.ISOLATE_FROM_PEERS

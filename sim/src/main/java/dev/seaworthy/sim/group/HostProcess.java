@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostObserver;
 import dev.seaworthy.engine.group.HostPorts;
@@ -27,6 +28,7 @@ import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.service.DivergenceOracle;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
@@ -50,6 +52,7 @@ final class HostProcess implements HostObserver {
     final SimHost machine;
     final SimWorkers workers;
     final TurnBudget budget;
+    final DigestOptions digests;
     final SnapshotRateOracle snapshotRate;
 
     final RunningApplications applications;
@@ -92,6 +95,7 @@ final class HostProcess implements HostObserver {
                 cluster.answerBytesMax(),
                 cluster.eventBytesMax(),
                 groupId -> cluster.drill.hasBegun() ? new ServerObserver() {} : replicas.get(groupId));
+        digests = DivergenceOracle.optionsOf(world, machine.id, number);
         workers = new SimWorkers(cluster, this, number);
         budget = new TurnBudget(cluster.spec, world.draws(RandomStream.PACE, machine.id, number));
         snapshotRate = new SnapshotRateOracle(cluster, machine.id);
@@ -106,6 +110,7 @@ final class HostProcess implements HostObserver {
                 machine.member(),
                 world.draws().bits(RandomStream.CORE, machine.id, number, 0),
                 cluster.drill.hasBegun() ? cluster.drill.options() : cluster.spec.options(),
+                digests,
                 cluster.drill.hasBegun()
                         ? cluster.drill.oracle.ports(this, storage)
                         : new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
@@ -324,6 +329,8 @@ final class HostProcess implements HostObserver {
         if (expectsReadError && isInjected(evidence)) {
             world.faults().countFault(FaultKind.READ_ERROR);
             world.disturbances().occur(machine.id);
+        } else if (code == HaltCode.DIVERGED) {
+            replica.divergences().onHalted(machine.id, replica.core().hardState());
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }

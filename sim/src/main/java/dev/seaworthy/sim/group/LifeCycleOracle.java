@@ -99,6 +99,13 @@ final class LifeCycleOracle {
         reportedDeleted.clear();
     }
 
+    /** The disk is an older copy, which has no trace of the replicas that were created since. */
+    void onDiskRestored() {
+        present = disk.registered();
+        created.removeIf(id -> !disk.replica(id).exists());
+        reportedDeleted.clear();
+    }
+
     @SuppressWarnings("ReferenceEquality") // the disk never modifies an array in place
     void onDiskChanged() {
         byte[] record = disk.keys.durableValue(SharedDisk.HOST_RECORD);

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.catalog.CatalogBatch;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.ConfigurationChange;
 import dev.seaworthy.engine.core.DiskCondition;
@@ -41,6 +42,8 @@ import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.service.DivergenceOracle;
+import dev.seaworthy.sim.service.StallOracle;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
@@ -76,6 +79,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     private final int node;
     private final Oracles oracles;
     private final StoredReplica stored;
+    private final StallOracle stalls;
     private final ProtocolTriggers triggers;
 
     /** Null unless the run is traced. */
@@ -84,6 +88,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     private Replica replica;
     private boolean running;
     private boolean halted;
+    private boolean startedAsDiverged;
 
     private boolean transferring;
     private boolean diskFull;
@@ -103,6 +108,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         oracles = group.oracles;
         stored = process.machine.disk.replica(id);
         emitter = world.isTraced() ? new EventEmitter(node) : null;
+        stalls = new StallOracle(node, world.timeoutNanos(), group);
         turns = new TurnMonitor(this);
         triggers = new ProtocolTriggers(event -> {
             world.faults().onEvent(event, node);
@@ -136,6 +142,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
 
     void onOpening(Restored restored) {
         running = true;
+        startedAsDiverged = restored.hardState().diverged();
         triggers.onStarted(id.member(), restored.hardState());
         group.onChange(node);
         emit(() -> StoredEntries.started(node, stored.log.withAllPayloads(restored), command -> Optional.empty()));
@@ -323,6 +330,19 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         cluster.timing.onSent(group, node, message);
     }
 
+    DivergenceOracle divergences() {
+        return group.service.model.divergences();
+    }
+
+    void checkForStall() {
+        stalls.onTurnEnded(replica, process.localNanos(), oracles.committedIndex());
+    }
+
+    @Override
+    public void onDivergence(Divergence found) {
+        divergences().onReported(found, core().configuration());
+    }
+
     @Override
     public void onProbe(Enum<?> probe) {
         if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
@@ -347,6 +367,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
                 trace(emitter.received(message, replica.core()));
             }
             oracles.onReceived(node, message);
+            stalls.onReceived(message, core());
             turns.onReceived(message);
             group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
         }
@@ -357,6 +378,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         appliedIndex = snapshot.last().index();
         StateDigest digest = state.digest();
         oracles.onRestored(node, snapshot, digest.high(), digest.low());
+        divergences().onRestored();
         turns.onRestored(snapshot);
         reportSessions();
     }
@@ -393,6 +415,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         appliedIndex = entry.index();
         emit(() -> new ProtocolEvent.Applied(node, entry.index()));
         group.onActivity();
+        divergences().onApplied(node, entry, startedAsDiverged);
         turns.onApplied(entry);
         reportSessions();
         StateDigest digest = state.digest();

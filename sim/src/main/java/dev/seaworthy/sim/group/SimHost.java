@@ -304,6 +304,20 @@ final class SimHost implements Node {
         new DataLossInjector(world).inject(fault, this, world.draws(RandomStream.DAMAGE, fault.id(), 0));
     }
 
+    boolean toleratesRollback() {
+        return applications.owners().isEmpty()
+                && cluster.groups.values().stream()
+                        .allMatch(group -> !group.hasOpened(id)
+                                || process.running(group.id) != null && group.oracles.toleratesRollback(id));
+    }
+
+    @Override
+    public void rollBack(Runnable restore) {
+        cluster.groups.values().stream().filter(it -> it.hasOpened(id)).forEach(it -> it.oracles.onRollback(id));
+        restore.run();
+        lifeCycle.onDiskRestored();
+    }
+
     @Override
     public void onErrorArmed(FaultKind kind) {
         if (kind == FaultKind.READ_ERROR) {

@@ -71,7 +71,7 @@ final class SnapshotRateOracle {
             ServiceFrame frame = ServiceFrame.decode(InFlightFrame.joined(parts));
             byte[] body = new byte[frame.body().remaining()];
             frame.body().get(body);
-            ExtensionMessage type = ExtensionMessage.of(body[0]);
+            ExtensionMessage type = ExtensionMessage.read(ByteBuffer.wrap(body));
             if (type == ExtensionMessage.BLOCK_REPLY) {
                 // A block that the receiver has already is progress, too, although it has no content.
                 group.chunks[(int) frame.to().nodeId()]++;

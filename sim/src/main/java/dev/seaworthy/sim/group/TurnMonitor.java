@@ -141,6 +141,7 @@ final class TurnMonitor implements TurnObserver {
             group.onChange();
             return;
         }
+        owner.checkForStall();
         if (++group.turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node, replica.core(), group);
         }

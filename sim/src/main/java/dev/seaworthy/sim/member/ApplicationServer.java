@@ -1,6 +1,8 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.ServerCore;
@@ -18,6 +20,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.server.SimCryptography;
 import dev.seaworthy.sim.world.World;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,7 +30,8 @@ final class ApplicationServer implements ServerObserver {
     private final World world;
     private final ServerCore core;
 
-    ApplicationServer(World world, SimNode node, int incarnation) {
+    ApplicationServer(
+            World world, SimNode node, int incarnation, Function<StateMachine, Optional<DigestChecker>> digests) {
         this.world = world;
         DrawSequence draws = world.draws(RandomStream.SERVER, node.id(), incarnation);
         ServerOptions options = new ServerOptions(
@@ -42,10 +46,9 @@ final class ApplicationServer implements ServerObserver {
         // The calls of an application need no workers, passwords or URLs, and no leader is so old that it needs a
         // relay.
         ServerPorts ports = new ServerPorts(null, null, new SimCryptography(draws), url -> null, this);
-        core = new ServerCore(
-                options,
-                new CompositeStateMachine(records -> {}, node.application().hosted()),
-                ports);
+        CompositeStateMachine machine =
+                new CompositeStateMachine(records -> {}, node.application().hosted());
+        core = new ServerCore(options, machine, ports, digests.apply(machine));
     }
 
     ServerCore core() {

@@ -47,7 +47,9 @@ final class DataLossLimiter {
     /** Whether a member's disk is gone, or has lost entries that it has not recovered yet. */
     boolean hasLost(Member member) {
         SimNode node = cluster.node((int) member.nodeId());
-        return !node.member().equals(member) || node.isRecovering();
+        return !node.member().equals(member)
+                || node.isRecovering()
+                || cluster.oracles().wasRolledBack(node.id());
     }
 
     private boolean areSafe(Configuration configuration, Member victim) {

@@ -197,13 +197,19 @@ public final class MemberCluster implements Cluster {
 
     @Override
     public boolean toleratesLoss(FaultKind kind, int node) {
-        return new DataLossLimiter(this).allows(node(node).member());
+        boolean isHarmless = kind != FaultKind.ROLLBACK
+                || nodes.stream().allMatch(SimNode::isNewest)
+                        && !processes().hasDatabase(node)
+                        && oracles.toleratesRollback(node);
+        return isHarmless && new DataLossLimiter(this).allows(node(node).member());
     }
 
     @Override
     public void onFaultBegun(Fault fault, int node) {
         if (fault.kind() == FaultKind.MALFORMED_COMMANDS) {
             malformedCommands.propose(fault.id());
+        } else if (fault.kind() == FaultKind.DIVERGE) {
+            service.divergences().inject(node, fault);
         }
     }
 

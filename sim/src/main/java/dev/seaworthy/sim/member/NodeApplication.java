@@ -5,6 +5,7 @@ import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.ApplyListener;
 import dev.seaworthy.engine.host.ExternalState;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
@@ -90,7 +91,9 @@ final class NodeApplication implements NodeHost {
 
     List<ReplicaExtension> stoppable(List<ReplicaExtension> extensions) {
         return extensions.stream()
-                .map(each -> each instanceof ExternalState ? each : new StoppableExtension(each, driver::isStopped))
+                .map(each -> each instanceof ExternalState || each instanceof ApplyListener
+                        ? each
+                        : new StoppableExtension(each, driver::isStopped))
                 .toList();
     }
 

@@ -1,10 +1,12 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
@@ -30,6 +32,7 @@ import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
 import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
+import dev.seaworthy.sim.service.StallOracle;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
@@ -46,6 +49,8 @@ final class NodeMonitor implements ReplicaObserver {
     private final EventEmitter emitter;
     private final ProtocolTriggers triggers = new ProtocolTriggers(this::onEvent);
     private ArrivedFrames arrived;
+    private StallOracle stalls;
+    private boolean startedAsDiverged;
 
     /** Null if causes are not judged. */
     private ProtocolConformanceOracles conformance;
@@ -97,6 +102,8 @@ final class NodeMonitor implements ReplicaObserver {
                     "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");
         }
         arrived = new ArrivedFrames(world, node.id());
+        stalls = new StallOracle(node.id(), world.timeoutNanos(), world);
+        startedAsDiverged = restored.hardState().diverged();
         emitter.started();
         triggers.onStarted(node.member(), restored.hardState());
     }
@@ -197,6 +204,7 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     void turnEnded() {
+        stalls.onTurnEnded(node.replica(), node.localNow(), cluster.oracles().committedIndex());
         if (unconfirmedReads > 0) {
             world.outcomes()
                     .followersWaited(
@@ -232,6 +240,8 @@ final class NodeMonitor implements ReplicaObserver {
             changed(change);
         } else if (effect instanceof Effect.ReceiveChunk) {
             chunks++;
+        } else if (effect instanceof Effect.Halt halt && halt.code() == HaltCode.DIVERGED) {
+            node.onDiverged();
         }
         triggers.onEffect(effect);
         if (world.isTraced()) {
@@ -291,6 +301,7 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onReceived(Message message) {
         heardNanos = world.now();
+        stalls.onReceived(message, node.core());
         if (message instanceof Message.ReadIndex && triggers.isLeading()) {
             unconfirmedNanos = unconfirmedReads == 0 ? world.now() : unconfirmedNanos;
             unconfirmedReads++;
@@ -310,6 +321,11 @@ final class NodeMonitor implements ReplicaObserver {
     /** An undamaged frame reaches the process, which handles frames in the order of their arrival. */
     void onFrame(long number, ByteBuffer frame) {
         arrived.add(number, frame);
+    }
+
+    @Override
+    public void onDivergence(Divergence found) {
+        cluster.service().divergences().onReported(found, node.core().configuration());
     }
 
     @Override
@@ -339,6 +355,7 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
+        cluster.service().divergences().onRestored();
         world.emit(() ->
                 new ProtocolEvent.SnapshotRestored(node.id(), snapshot.last().index()));
         StateDigest state = node.process().stateDigest();
@@ -359,6 +376,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
+        cluster.service().divergences().onApplied(node.id(), entry, startedAsDiverged);
         StateDigest state = node.process().stateDigest();
         world.states().state(entry.index(), node.process().machine()::describe);
         byte[] known = node.application() == null || result == null

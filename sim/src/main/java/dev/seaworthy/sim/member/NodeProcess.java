@@ -5,6 +5,9 @@ import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.digest.DigestOptions;
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.MemberHealth;
 import dev.seaworthy.engine.health.MemberHealth.Promotion;
@@ -32,12 +35,14 @@ import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.SimServer;
+import dev.seaworthy.sim.service.DivergenceOracle;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.SimShutdown;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * One process of a machine, from its start to its end: the same replica and state machine as in production, and the
@@ -87,14 +92,15 @@ final class NodeProcess {
         transport = new NodeTransport(id, cluster, node.monitor(), this);
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws(), this::isInStep);
-        server = cluster.served() == null ? null : new SimServer(cluster.served(), id, incarnation);
+        server = cluster.served() == null ? null : new SimServer(cluster.served(), id, incarnation, this::digestsOf);
         if (node.application() != null) {
             machine = node.application().start();
             stateMachine = node.application().hosted() instanceof ApplicationStateMachine inMemory
                     ? inMemory.sessions()
                     : null;
-            applicationServer =
-                    cluster.application().isServed() ? new ApplicationServer(world, node, incarnation) : null;
+            applicationServer = cluster.application().isServed()
+                    ? new ApplicationServer(world, node, incarnation, this::digestsOf)
+                    : null;
             core = applicationServer == null ? null : applicationServer.core();
             return;
         }
@@ -136,9 +142,16 @@ final class NodeProcess {
             options = cluster.options(node.member(), incarnation, node.capabilities());
             extensions = List.of(FeatureNegotiator.withApplicationBits());
         }
+        extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
         Ports ports =
                 new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, node.monitor());
         replica = new Replica(options, ports, restored, extensions);
+    }
+
+    private Optional<DigestChecker> digestsOf(StateMachine hosted) {
+        DigestOptions options = DivergenceOracle.optionsOf(world, id, incarnation);
+        DigestSource source = cluster.service().divergences().onStarting(id, DigestSource.of(hosted), options.policy());
+        return DigestChecker.of(source, options).filter(any -> node.isNewest());
     }
 
     /** Starts the restored replica, and its server. */
@@ -217,6 +230,7 @@ final class NodeProcess {
                 draining ? ProcessHealth.Phase.STOPPING : ProcessHealth.Phase.RUNNING,
                 Health.ofMember(new MemberHealth(
                         status,
+                        replica.condition(),
                         Objects.requireNonNullElse(node.storage().health(), status.disk()),
                         !replica.core().isHalted(),
                         null,

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.link.OutboundFrame;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.narration.PacketFactory;
 import dev.seaworthy.sim.network.InFlightFrame;
 import dev.seaworthy.sim.world.SimLink;
@@ -29,7 +30,9 @@ final class NodeTransport implements Transport {
             ExtensionMessage.LATENCY_REPLY,
             ExtensionMessage.LEADER_REPLACED,
             ExtensionMessage.LEVEL_REQUEST,
-            ExtensionMessage.LEVEL_REPLY);
+            ExtensionMessage.LEVEL_REPLY,
+            ExtensionMessage.ACKNOWLEDGMENT_CHECK,
+            ExtensionMessage.DIGEST_REPORT);
 
     private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)
             implements OutboundFrame {}
@@ -56,6 +59,9 @@ final class NodeTransport implements Transport {
         if (to.nodeId() > world.scenario().nodes()) {
             // A server has added a member for which there is no machine.
             return;
+        }
+        if (ServiceFrame.capabilitiesOf(whole) != process.capabilities()) {
+            world.report("Capability", "FOREIGN_BITS", Sentence.node(node), " announces bits that it was not given");
         }
         if (ServiceFrame.is(whole)) {
             world.emit(() -> new MessageEvent.Sent(node, PacketFactory.of(whole), null));

@@ -196,6 +196,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean isStalled(int node) {
+        return cluster.node(node).replica().isStalled();
+    }
+
+    @Override
     public long leaderKnownTo(int node) {
         return cluster.node(node).core().leaderId();
     }

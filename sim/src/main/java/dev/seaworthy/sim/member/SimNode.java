@@ -237,6 +237,12 @@ final class SimNode implements Node {
     }
 
     @Override
+    public void rollBack(Runnable restore) {
+        cluster.oracles().onRollback(id);
+        restore.run();
+    }
+
+    @Override
     public void onErrorArmed(FaultKind kind) {
         if (kind == FaultKind.READ_ERROR) {
             storage.errors().failNextRead(true);
@@ -365,6 +371,15 @@ final class SimNode implements Node {
         run();
         crash();
         world.faults().onProcessStopped(id);
+    }
+
+    /** The replica halts for a divergence. Its process ends, and a supervisor starts the next one. */
+    void onDiverged() {
+        cluster.service().divergences().onHalted(id, core().hardState());
+        machine.tasksOfProcess().accept(0L, () -> {
+            crash();
+            world.faults().onProcessStopped(id);
+        });
     }
 
     /** The next start runs the newest release. */

@@ -44,7 +44,7 @@ public final class PacketFactory implements Message.Handler {
     /** The type of an undamaged message between extensions, in words. */
     public static String extensionType(ByteBuffer frame) {
         try {
-            return ExtensionMessage.of(ServiceFrame.decode(frame).body().get())
+            return ExtensionMessage.read(ServiceFrame.decode(frame).body())
                     .name()
                     .toLowerCase(Locale.ROOT)
                     .replace('_', ' ');

@@ -150,8 +150,8 @@ final class EffectMonitor implements Effect.Handler {
 
     @Override
     public void halt(Effect.Halt effect) {
-        // A disk may fail, and then it is right for the replica to halt.
-        if (effect.code() != HaltCode.STORAGE_FAILED) {
+        // A disk may fail, and then it is right for the replica to halt. DivergenceOracle judges its own halts.
+        if (effect.code() != HaltCode.STORAGE_FAILED && effect.code() != HaltCode.DIVERGED) {
             ghost.report(
                     Halted.PROPERTY,
                     effect.code().name(),

@@ -93,6 +93,36 @@ public final class Oracles {
         }
     }
 
+    /**
+     * Whether nothing depends on the machine's votes and entries: the members have never changed, and all others hold
+     * its whole log, and are in the term of a leader.
+     */
+    public boolean toleratesRollback(int node) {
+        long last = ghost.logs().last(node);
+        long term = ghost.hardState(node).term();
+        return leader() != 0
+                && family.elections.term(leader()) == term
+                && ghost.electorate(leader()).index() <= 1
+                && last <= committedIndex()
+                && committedConfiguration().members().stream()
+                        .mapToInt(it -> (int) it.nodeId())
+                        .allMatch(it -> ghost.disks().hardState(it).term() == term
+                                && ghost.holds(
+                                        it, last, ghost.tree().term(ghost.logs().newest(node))));
+    }
+
+    /** The whole disk of the machine, which is down, is about to go back to an earlier state. */
+    public void onRollback(int node) {
+        onDamaged(node);
+        family.votes.rolledBack(node);
+        family.recoveries.rolledBack(node);
+    }
+
+    /** Whether the machine may yet learn that its disk was rolled back, and then stop voting. */
+    public boolean wasRolledBack(int node) {
+        return family.recoveries.wasRolledBack(node);
+    }
+
     /** The node's core emitted an effect, which is about to be carried out. */
     public void onEffect(int node, Effect effect) {
         if (!ghost.reported()) {

@@ -27,6 +27,10 @@ final class RecoveryOracle {
     private final DataLossTracker losses;
     private final boolean[] hasLost;
     private final boolean[] recovering;
+    private final boolean[] rolledBack;
+
+    /** The newest incarnation whose recovery has ended. An older copy of the disk can make it end again. */
+    private final long[] recovered;
     /**
      * Per leader, the term in which it was last elected, and the newest incarnation of each member it has heard of
      * since.
@@ -45,6 +49,8 @@ final class RecoveryOracle {
         int nodes = ghost.nodes() + 1;
         hasLost = new boolean[nodes];
         recovering = new boolean[nodes];
+        rolledBack = new boolean[nodes];
+        recovered = new long[nodes];
         electedIn = new long[nodes];
         knownIncarnation = new long[nodes][Long.SIZE];
         newestThen = new int[nodes][Long.SIZE];
@@ -59,6 +65,17 @@ final class RecoveryOracle {
     void wiped(int node) {
         hasLost[node] = false;
         recovering[node] = false;
+        rolledBack[node] = false;
+        recovered[node] = 0;
+    }
+
+    /** Its disk goes back in time, which the machine can learn only from others. */
+    void rolledBack(int node) {
+        rolledBack[node] = true;
+    }
+
+    boolean wasRolledBack(int node) {
+        return rolledBack[node];
     }
 
     void started(int node, HardState state) {
@@ -117,6 +134,13 @@ final class RecoveryOracle {
     /** The node is about to save this hard state. */
     void hardStateSaved(int node, HardState state) {
         HardState before = ghost.hardState(node);
+        if (rolledBack[node]
+                && state.incarnation() > before.incarnation()
+                && state.recovering()
+                && state.votedFor() != null) {
+            recovering[node] = true;
+            return;
+        }
         if (state.incarnation() != before.incarnation() || state.recovering() && !before.recovering()) {
             ghost.report(
                     RECOVERY,
@@ -134,9 +158,12 @@ final class RecoveryOracle {
             onGrant(node, state.votedFor(), "its vote");
         }
         if (recovering[node] && !state.recovering()) {
-            checkRecovered(node, state);
             recovering[node] = false;
-            losses.regained(node);
+            if (!rolledBack[node] || state.incarnation() > recovered[node]) {
+                recovered[node] = state.incarnation();
+                checkRecovered(node, state);
+                losses.regained(node);
+            }
         }
     }
 

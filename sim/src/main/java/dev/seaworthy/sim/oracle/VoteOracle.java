@@ -9,6 +9,7 @@ import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.LongMap;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /**
  * Checks that a member casts at most one vote per term (§5.2), whether on its disk or in a message it sent, over any
@@ -35,6 +36,13 @@ final class VoteOracle {
     /** The node has a new disk, and is a new member that has never promised anything. */
     void wiped(int node) {
         durable[node] = HardState.INITIAL;
+    }
+
+    /** A fault has made the node forget its votes. */
+    void rolledBack(int node) {
+        LongStream.rangeClosed(1, durable[node].term())
+                .forEach(term -> candidateOfVote.put(key(term, ghost.roster().numberOn(node)), 0));
+        wiped(node);
     }
 
     /** The node's disk holds this term and vote. */

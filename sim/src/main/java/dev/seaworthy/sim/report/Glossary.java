@@ -204,6 +204,8 @@ final class Glossary {
             case CRASH -> "the machine loses power, and with it unsynced writes";
             case SLOW_DATABASE -> "every call of the database takes long";
             case STALL_DATABASE -> "no call of the database returns";
+            case ROLLBACK -> "the whole disk goes back to an earlier copy";
+            case DIVERGE -> "a state machine computes other digests than the rest";
             case LOSE_FILES -> "one kind of files is lost, or replaced by an older copy";
             case LOW_SPACE -> "data fills the disk up to its reserve";
             case KILL -> "the process dies; all its writes survive";

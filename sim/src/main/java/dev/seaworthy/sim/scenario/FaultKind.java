@@ -112,11 +112,26 @@ public enum FaultKind {
      */
     LOW_SPACE,
     /** Every call of a durable state machine takes much longer, while the log's disk is fast. */
-    SLOW_DATABASE;
+    SLOW_DATABASE,
+    /**
+     * The machine restarts, and its disk is copied. When the fault has ended, it restarts from that copy, as soon as
+     * all other members have what it loses. Strikes only where {@link #WIPE} would, and not with a database.
+     */
+    ROLLBACK,
+    /**
+     * From its next command on, a process has another digest of its state than all others, or has one other result.
+     * Clients do not see the difference. Strikes only if the replicas compare digests.
+     */
+    DIVERGE;
 
     /** Whether it is drawn only together with the circumstances that it needs. */
     boolean isAimed() {
-        return this == STALL_DATABASE || this == SLOW_DATABASE || this == LOSE_FILES || this == LOW_SPACE;
+        return this == STALL_DATABASE
+                || this == SLOW_DATABASE
+                || this == LOSE_FILES
+                || this == LOW_SPACE
+                || this == ROLLBACK
+                || this == DIVERGE;
     }
 
     /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */

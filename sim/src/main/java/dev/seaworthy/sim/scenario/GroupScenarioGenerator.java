@@ -277,6 +277,8 @@ public final class GroupScenarioGenerator {
                     trigger,
                     details.logUniform(timeoutNanos / 200, timeoutNanos)));
         }
+        SilentFaults silent = new SilentFaults(seed, timeoutNanos);
+        faults.addAll(silent.draw(faults.size() + 1, founders, fragileHost, end()));
         return new Scenario(
                 Scenario.FORMAT,
                 seed,
@@ -284,7 +286,7 @@ public final class GroupScenarioGenerator {
                 hosts,
                 founders,
                 settings.limits,
-                settings.replica,
+                silent.configure(settings.replica),
                 settings.network,
                 settings.disk,
                 settings.machines,

@@ -68,7 +68,7 @@ public final class Hazards {
             if (kind == FaultKind.REBOOT || kind == FaultKind.SUSPEND) {
                 words.merge("clock", alone, Hazards::plus);
             }
-            if (kind.losesData()) {
+            if (kind.losesData() || kind == FaultKind.ROLLBACK) {
                 words.merge("damage", alone, Hazards::plus);
             }
         }
@@ -95,7 +95,7 @@ public final class Hazards {
 
     private static String group(FaultKind kind) {
         return switch (kind) {
-            case CRASH, KILL, PAUSE, UPGRADE, REBOOT, SUSPEND -> "process";
+            case CRASH, KILL, PAUSE, UPGRADE, REBOOT, SUSPEND, DIVERGE -> "process";
             case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE, ECHO -> "network";
             case SLOW_DISK,
                     STALL_DISK,
@@ -111,6 +111,7 @@ public final class Hazards {
                     STALL_DATABASE,
                     SLOW_DATABASE,
                     LOSE_FILES,
+                    ROLLBACK,
                     LOW_SPACE -> "disk";
             case CLOCK_JUMP -> "clock";
             case IDLE, READ_ONLY, MALFORMED_COMMANDS -> "clients";

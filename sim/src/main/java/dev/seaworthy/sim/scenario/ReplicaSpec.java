@@ -16,6 +16,7 @@ import dev.seaworthy.engine.core.InternalLimits;
  * @param snapshotLogBytesMax spaces snapshots by their cost, as in {@link dev.seaworthy.engine.host.ReplicaOptions};
  *     null if {@code snapshotEntries} alone decides
  * @param internalLimits null for the defaults
+ * @param digestNanos the interval at which replicas compare digests; null if they do not
  */
 public record ReplicaSpec(
         int snapshotEntries,
@@ -24,7 +25,8 @@ public record ReplicaSpec(
         Integer slowTurnsPpm,
         Long loadedBytesMax,
         Long snapshotLogBytesMax,
-        InternalLimits internalLimits) {
+        InternalLimits internalLimits,
+        Long digestNanos) {
     /** The value of {@code leaseDriftPpm} for no leases. */
     public static final int NO_LEASES = -1;
 
@@ -50,7 +52,30 @@ public record ReplicaSpec(
         this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, loadedBytesMax, null, null);
     }
 
+    /** A setup in which replicas compare no digests. */
+    public ReplicaSpec(
+            int snapshotEntries,
+            long logCacheBytesMax,
+            int leaseDriftPpm,
+            Integer slowTurnsPpm,
+            Long loadedBytesMax,
+            Long snapshotLogBytesMax,
+            InternalLimits internalLimits) {
+        this(
+                snapshotEntries,
+                logCacheBytesMax,
+                leaseDriftPpm,
+                slowTurnsPpm,
+                loadedBytesMax,
+                snapshotLogBytesMax,
+                internalLimits,
+                null);
+    }
+
     public ReplicaSpec {
+        if (digestNanos != null && digestNanos < 1) {
+            throw new IllegalArgumentException("digestNanos is at least 1, not " + digestNanos);
+        }
         if (snapshotLogBytesMax != null && snapshotLogBytesMax < 1) {
             throw new IllegalArgumentException("snapshotLogBytesMax is at least 1, not " + snapshotLogBytesMax);
         }
@@ -70,6 +95,19 @@ public record ReplicaSpec(
         if (slowTurnsPpm != null && (slowTurnsPpm < 0 || slowTurnsPpm > ALL_PPM)) {
             throw new IllegalArgumentException("slowTurnsPpm lies between 0 and 1000000, not " + slowTurnsPpm);
         }
+    }
+
+    /** A copy with another {@code digestNanos}. */
+    public ReplicaSpec withDigestNanos(Long nanos) {
+        return new ReplicaSpec(
+                snapshotEntries,
+                logCacheBytesMax,
+                leaseDriftPpm,
+                slowTurnsPpm,
+                loadedBytesMax,
+                snapshotLogBytesMax,
+                internalLimits,
+                nanos);
     }
 
     /** Whether leases serve reads. */

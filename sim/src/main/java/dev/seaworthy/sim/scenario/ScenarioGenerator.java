@@ -239,9 +239,12 @@ public final class ScenarioGenerator {
         if (!restartsAll || profile == Profile.DEGRADED) {
             addUpgrades(plan, machines);
         }
+        SilentFaults silent = new SilentFaults(seed, plan.electionNanos());
         if (profile != Profile.DEGRADED) {
             Coincidences.addLostFiles(randomFor(Dice.Part.LOST_FILES), plan);
             new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
+            silent.draw(0, plan.voters(), plan.voters(), healNanos)
+                    .forEach(it -> plan.at(it.atNanos(), it.kind(), null, (int) it.node(), it.forNanos()));
         }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
@@ -251,7 +254,7 @@ public final class ScenarioGenerator {
                 nodes,
                 voters,
                 limits,
-                settings.replica(machines),
+                silent.configure(settings.replica(machines)),
                 latencies.network(),
                 latencies.disk(),
                 machines,

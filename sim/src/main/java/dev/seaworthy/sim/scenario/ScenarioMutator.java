@@ -99,6 +99,8 @@ final class ScenarioMutator {
                     STALL_DATABASE,
                     SLOW_DATABASE,
                     LOSE_FILES,
+                    ROLLBACK,
+                    DIVERGE,
                     LOW_SPACE -> kind;
         };
     }

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.StateMachine;
@@ -33,8 +34,10 @@ import dev.seaworthy.sim.server.oracle.ClusterListenerOracle;
 import dev.seaworthy.sim.server.oracle.ProcessOracle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The server of one process: the production state machine, server core and watch core. Not thread safe. */
 public final class SimServer {
@@ -67,7 +70,8 @@ public final class SimServer {
     private boolean provisional = true;
 
     /** @param incarnation how many processes the machine has had, this one included */
-    public SimServer(Environment world, int node, int incarnation) {
+    public SimServer(
+            Environment world, int node, int incarnation, Function<StateMachine, Optional<DigestChecker>> digests) {
         this.world = world;
         this.node = node;
         draws = new DrawSequence(world.draws(), RandomStream.SERVER, node, incarnation);
@@ -96,7 +100,7 @@ public final class SimServer {
                 new SimCryptography(draws),
                 url -> url.startsWith(SCHEME) ? url.substring(SCHEME.length()) : null,
                 new Observer());
-        core = new ServerCore(options(incarnation), machine, ports);
+        core = new ServerCore(options(incarnation), machine, ports, digests.apply(machine));
     }
 
     /** The URL of a machine's port. */

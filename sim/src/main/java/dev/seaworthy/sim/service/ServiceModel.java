@@ -38,6 +38,7 @@ public final class ServiceModel {
     private final World world;
     private final ReplicaSet replicas;
     private final ServiceBounds bounds;
+    private final DivergenceOracle divergences;
 
     /** By node, since when it has been healthy and has followed the leader closely. */
     private final long[] followsSinceNanos;
@@ -64,6 +65,7 @@ public final class ServiceModel {
     public ServiceModel(World world, ReplicaSet replicas) {
         this.world = world;
         this.replicas = replicas;
+        divergences = new DivergenceOracle(world, this);
         bounds = ServiceBounds.of(world.scenario());
         followsSinceNanos = new long[world.scenario().nodes() + 1];
         Arrays.fill(followsSinceNanos, NEVER);
@@ -100,6 +102,10 @@ public final class ServiceModel {
     public boolean runs(Member member) {
         Replica replica = member.nodeId() > world.scenario().nodes() ? null : replicas.replica((int) member.nodeId());
         return replica != null && replica.core().self().equals(member);
+    }
+
+    public DivergenceOracle divergences() {
+        return divergences;
     }
 
     ReplicaSet replicas() {

@@ -160,7 +160,8 @@ final class EnvironmentShrinker {
                 plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost, internal));
             }
         }
-        plainer.forEach(spec -> forms.add(draft -> draft.replica = spec));
+        forms.add(draft -> draft.replica = replica.withDigestNanos(null));
+        plainer.forEach(spec -> forms.add(draft -> draft.replica = spec.withDigestNanos(replica.digestNanos())));
         return forms.all();
     }
 

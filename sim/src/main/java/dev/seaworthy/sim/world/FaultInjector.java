@@ -119,7 +119,7 @@ public final class FaultInjector {
         }
         // A process that is already down can be neither ended nor paused.
         boolean needsProcess = !kind.losesData() && (kind.endsProcess() || kind.stopsProcess());
-        if (!kind.liesInWait() && (!needsProcess || isAnyUp(node))) {
+        if (!kind.liesInWait() && kind != FaultKind.ROLLBACK && (!needsProcess || isAnyUp(node))) {
             countFault(kind);
         }
         active.put(i, new Active(fault, node));
@@ -159,6 +159,7 @@ public final class FaultInjector {
             case CRASH -> node.crash();
             case KILL, UPGRADE -> node.terminate();
             case WIPE, LOSE_SUFFIX, BIT_ROT, HOLE, LOSE_FILES -> node.loseData(fault);
+            case ROLLBACK -> new RollbackInjector(world, cluster, id).begin(fault);
             case PAUSE -> node.pause();
             case SUSPEND -> {
                 if (node.isUp() && machine.clock().fallAsleep()) {

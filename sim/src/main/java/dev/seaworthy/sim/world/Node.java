@@ -28,6 +28,9 @@ public interface Node {
     /** The machine loses power, and suffers a fault that {@linkplain FaultKind#losesData loses data}. */
     void loseData(Fault fault);
 
+    /** Runs what replaces the disk of the machine, which is down, by an older copy, and informs the oracles. */
+    void rollBack(Runnable restore);
+
     /**
      * An error {@linkplain FaultKind#liesInWait waits} for the running process. That of a read is for the node to
      * place.

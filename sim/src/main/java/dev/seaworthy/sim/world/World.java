@@ -48,6 +48,7 @@ public final class World implements ViolationSink {
     private final Digest hash = new Digest();
     private final SeenStates states;
     private Violated violation;
+    private int awaitedChecks;
 
     /** @param listener receives what happens, with its time; null for none */
     public World(Scenario scenario, BiConsumer<Long, RunEvent> listener) {
@@ -171,6 +172,19 @@ public final class World implements ViolationSink {
             check.run();
             return false;
         });
+    }
+
+    /** The same for a check that the run has to wait for. */
+    public void checkBeforeEnd(long delayNanos, Runnable check) {
+        awaitedChecks++;
+        checkAfter(delayNanos, () -> {
+            awaitedChecks--;
+            check.run();
+        });
+    }
+
+    public boolean awaitsChecks() {
+        return awaitedChecks > 0;
     }
 
     /** Advances the time to the next event, and runs it. Returns null if it does not count. */

@@ -55,6 +55,7 @@ class ScenarioSchemaTest {
             "requestFeatures",
             "snapshotLogBytesMax",
             "internalLimits",
+            "digestNanos",
             "snapshotsNeedSpace",
             "markNanos",
             "store",

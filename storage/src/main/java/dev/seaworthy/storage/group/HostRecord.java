@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 /**
  * The counters of a host: a format byte, 1, the fields with 8 bytes each, and a CRC32C of all that.
  *
- * @param starts how often the host has started
+ * @param starts grows with every start of the host
  * @param catalogVersion the newest version of the catalog that the host has acted on
  * @param replicas how many replicas are registered, which reveals a registration that has vanished
  * @param lostReplicaId a replica with an id up to this one may have existed here, and been lost

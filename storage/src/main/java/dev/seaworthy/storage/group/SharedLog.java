@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.HostStorage.Stored;
 import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaId;
@@ -122,8 +123,11 @@ public final class SharedLog implements LogScheduler.Store {
         List<ReplicaId> registered = registered();
         boolean lost = journal.hasLoss();
         long lostReplicaId = lost ? journal.replicaIdBound() : counters.lostReplicaId();
-        setCounters(
-                new HostRecord(counters.starts() + 1, counters.catalogVersion(), counters.replicas(), lostReplicaId));
+        setCounters(new HostRecord(
+                counters.starts() + HostStorage.BOOTS_PER_START,
+                counters.catalogVersion(),
+                counters.replicas(),
+                lostReplicaId));
         if (lost) {
             registered.forEach(id -> markRecovering(id, new KeyedSlots(range(SLOTS, id))));
             journal.endLoss();

@@ -14,8 +14,7 @@ import java.util.List;
  * <ul>
  *   <li>ioSeq increases from batch to batch;
  *   <li>the term of the hard state never decreases, and a vote, once cast, never changes within its term;
- *   <li>only the store raises the incarnation and begins a recovery, after it has lost entries; the replica may only
- *       end the recovery;
+ *   <li>the incarnation never decreases, and a recovery begins only with a new one;
  *   <li>neither the log's snapshot nor its base ever moves backward;
  *   <li>the base is a stored entry, or the last entry of a snapshot that replaces the whole log, in which case the same
  *       batch truncates every entry;
@@ -83,11 +82,10 @@ public final class BatchContract {
             throw violation("the vote of term " + stored.term() + " went to " + stored.votedFor()
                     + " and cannot become " + next.votedFor());
         }
-        if (next.incarnation() != stored.incarnation()) {
-            throw violation("incarnation " + next.incarnation() + " where the store is in " + stored.incarnation()
-                    + ": only a loss that the store is opened after begins another");
+        if (next.incarnation() < stored.incarnation()) {
+            throw violation("incarnation " + next.incarnation() + " where the store is in " + stored.incarnation());
         }
-        if (next.recovering() && !stored.recovering()) {
+        if (next.recovering() && !stored.recovering() && next.incarnation() == stored.incarnation()) {
             throw violation("recovering in incarnation " + next.incarnation() + ", which has nothing to recover");
         }
     }

@@ -63,5 +63,9 @@ public enum ReplicaProbe {
     /** A leader accepts only what leads to free space, because it has no quorum without full disks. */
     WRITES_RESTRICTED,
     /** A follower ends the term, because the leader is much slower than a quorum without it. */
-    SLOW_LEADER_REPLACED
+    SLOW_LEADER_REPLACED,
+    /** A replica learns from another that its disk has gone back in time. */
+    ROLLBACK_DETECTED,
+    /** A replica has applied nothing for too long, although it knows of committed entries. */
+    APPLY_STALLED
 }

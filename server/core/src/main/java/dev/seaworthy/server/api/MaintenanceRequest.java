@@ -1,11 +1,13 @@
 package dev.seaworthy.server.api;
 
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.StoreView;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Requests that concern the member that receives them. */
@@ -18,7 +20,8 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
      *
      * @param provisional whether it has not caught up since its start, so that its store may be far behind its log
      */
-    record MemberStatus(Status replica, long appliedIndex, long storeBytes, boolean provisional) {
+    record MemberStatus(
+            Status replica, ReplicaCondition condition, long appliedIndex, long storeBytes, boolean provisional) {
         /**
          * Whether the commit and applied indexes mean anything. Both start at the snapshot, and need a leader to
          * advance.
@@ -28,10 +31,16 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
         }
     }
 
+    /** Reads the alarms. A call that {@code modifies} alarms needs root, and does nothing. */
+    record Alarm(boolean modifies) implements MaintenanceRequest<Alarms> {}
+
     /**
-     * Reads whether the disk or the store is full. A call that {@code modifies} alarms needs root, and does nothing.
+     * etcd's alarms, which clear themselves when their cause has ended.
+     *
+     * @param noSpace whether the disk or the store of this member is full
+     * @param corruptNodeIds the members whose state differs from that of others
      */
-    record Alarm(boolean modifies) implements MaintenanceRequest<Boolean> {}
+    record Alarms(boolean noSpace, List<Long> corruptNodeIds) {}
 
     /**
      * Does nothing after the checks that every call passes. For an invalid request: as in etcd, a missing leader or an

@@ -1,5 +1,6 @@
 package dev.seaworthy.server.maintenance;
 
+import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.TransferOutcome;
@@ -10,6 +11,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
+import java.util.List;
 
 /** Serves the {@link MaintenanceRequest}s. */
 public final class MaintenanceHandler {
@@ -26,15 +28,21 @@ public final class MaintenanceHandler {
     public void getStatus(ActiveCall<MaintenanceRequest.MemberStatus> call, boolean provisional) {
         call.end(server.done(new MaintenanceRequest.MemberStatus(
                 server.raft().status(),
+                server.replica().condition(),
                 server.replica().appliedIndex(),
                 server.view().footprint(),
                 provisional)));
     }
 
-    /** Reads the only alarm, which clears itself when there is space again. */
-    public void alarm(MaintenanceRequest.Alarm request, ActiveCall<Boolean> call) {
+    /** Reads the alarms. */
+    public void alarm(MaintenanceRequest.Alarm request, ActiveCall<MaintenanceRequest.Alarms> call) {
         if (!request.modifies() || isRoot(call)) {
-            call.end(server.done(server.raft().status().disk() == DiskCondition.FULL || server.isStoreFull()));
+            boolean noSpace = server.raft().status().disk() == DiskCondition.FULL || server.isStoreFull();
+            List<Long> corrupt = server.replica().condition().divergences().stream()
+                    .filter(Divergence::isOfState)
+                    .map(it -> it.member().nodeId())
+                    .toList();
+            call.end(server.done(new MaintenanceRequest.Alarms(noSpace, corrupt)));
         }
     }
 

@@ -69,6 +69,11 @@ public record ServerContext(
         return raft().leaderId() != HardState.NOBODY;
     }
 
+    /** Whether it also applies what that leader commits, which is what clients mean when they require a leader. */
+    public boolean followsLeader() {
+        return hasLeader() && !replica.isStalled();
+    }
+
     /** Whether the store exceeds its quota, so that nothing may be added. */
     public boolean isStoreFull() {
         return view().footprint() > limits().storeBytesMax();

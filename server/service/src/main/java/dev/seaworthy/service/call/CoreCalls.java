@@ -11,10 +11,13 @@ import dev.seaworthy.server.api.CallHandle;
 import dev.seaworthy.server.api.CallListener;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.RetryPolicy;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +45,11 @@ public final class CoreCalls {
 
     private final Supplier<Executor> returnToCaller;
 
+    /** The streams and lock waits that require a leader, and have no outcome yet. */
+    private final Set<InFlightCall<?>> requiringLeader = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean blocked;
+
     /**
      * Creates a hand-off that rejects calls while so many bytes wait for the replica's thread.
      *
@@ -57,6 +65,10 @@ public final class CoreCalls {
 
     /** Submits a call. The listener is called by a thread for clients, or at once if the core cannot be reached. */
     public <R> Submitted submit(Call<R> call, CallListener<R> listener) {
+        if (blocked && call.requiresLeader()) {
+            listener.onOutcome(new Outcome.Rejected<>(Cause.NO_LEADER), false);
+            return () -> {};
+        }
         if (!handOff.enter(CALL_BYTES + call.bytes())) {
             boolean reconnects =
                     call.request() instanceof OpenStream || call.request() instanceof AuthRequest.Authenticate;
@@ -65,11 +77,22 @@ public final class CoreCalls {
             return () -> {};
         }
         InFlightCall<R> transit = new InFlightCall<>(call, listener);
+        if (transit.endsIfBlocked) {
+            requiringLeader.add(transit);
+        }
         if (!channel.post(transit::onArrival)) {
             handOff.leave(CALL_BYTES + call.bytes());
             transit.deliver(new Outcome.Rejected<>(Cause.STOPPED), false);
         }
         return transit;
+    }
+
+    /** While the replica's thread is blocked, ends the calls that require a leader, as the core does in a stall. */
+    public void setBlocked(boolean isBlocked) {
+        blocked = isBlocked;
+        if (isBlocked) {
+            requiringLeader.forEach(InFlightCall::abort);
+        }
     }
 
     /** See {@link ServerCore#recordTokenUse}. */
@@ -121,6 +144,7 @@ public final class CoreCalls {
         private final CallListener<R> listener;
         private final Executor caller = returnToCaller.get();
         private final long submittedNanos = System.nanoTime();
+        private final boolean endsIfBlocked;
 
         /** Used only on the core's thread; null if the call has timed out on its way there. */
         private CallHandle handle;
@@ -131,6 +155,17 @@ public final class CoreCalls {
         InFlightCall(Call<R> call, CallListener<R> listener) {
             this.call = call;
             this.listener = listener;
+            endsIfBlocked = call.requiresLeader()
+                    && (call.request() instanceof OpenStream || call.request() instanceof LockRequest);
+        }
+
+        /** The call counts as reserved, because the core still has it. A lock may have been acquired. */
+        void abort() {
+            caller.execute(() -> deliver(
+                    call.request() instanceof OpenStream
+                            ? new Outcome.Rejected<>(Cause.NO_LEADER)
+                            : new Outcome.Unknown<>(Cause.NO_LEADER),
+                    true));
         }
 
         void onArrival() {
@@ -147,7 +182,11 @@ public final class CoreCalls {
 
         @Override
         public void onStreamOpened(Credentials.Verified verified) {
-            channel.callback(() -> caller.execute(() -> listener.onStreamOpened(verified)));
+            channel.callback(() -> caller.execute(() -> {
+                if (!endsIfBlocked || requiringLeader.contains(this)) {
+                    listener.onStreamOpened(verified);
+                }
+            }));
         }
 
         @Override
@@ -156,6 +195,9 @@ public final class CoreCalls {
         }
 
         void deliver(Outcome<R> outcome, boolean reserved) {
+            if (endsIfBlocked && !requiringLeader.remove(this)) {
+                return;
+            }
             settled = !reserved;
             try {
                 listener.onOutcome(outcome, reserved);

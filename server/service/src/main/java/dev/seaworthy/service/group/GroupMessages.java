@@ -89,7 +89,7 @@ final class GroupMessages {
                             && replica.commitIndex() < replica.lastIndex())
                     .setLeader(replica.leaderId())
                     .setTerm(replica.term())
-                    .setReplica(ReplicaMessages.details(replica))
+                    .setReplica(ReplicaMessages.details(replica, group.condition()))
                     .setCommitIndex(replica.commitIndex())
                     .setAppliedIndex(group.appliedIndex())
                     .addAllVoters(nodeIds(replica.configuration().voters()));

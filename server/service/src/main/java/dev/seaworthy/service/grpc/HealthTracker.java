@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 
 /**
  * Tracks the leader, the term and the disk for response headers and the health service, which reports SERVING while the
- * member knows a leader and its disk works. Thread-safe.
+ * member knows a leader, is not stalled, and its disk works. Thread-safe.
  */
 public final class HealthTracker implements NodeListener {
     /** The names under which clients query health: the whole member, and the KV service, which all of them use. */
@@ -43,6 +43,8 @@ public final class HealthTracker implements NodeListener {
     private volatile long term;
     private volatile long leader;
     private DiskCondition disk = DiskCondition.OK;
+    private boolean stalled;
+    private boolean blocked;
     private volatile NodeHalt halt;
 
     /** @param configurations receives every configuration that comes into force */
@@ -52,7 +54,7 @@ public final class HealthTracker implements NodeListener {
     }
 
     private synchronized void publish() {
-        boolean serves = leader != 0 && Health.isDiskUsable(disk) && halt == null;
+        boolean serves = leader != 0 && !stalled && !blocked && Health.isDiskUsable(disk) && halt == null;
         ServingStatus status = serves ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         SERVICES.forEach(service -> health.setStatus(service, status));
     }
@@ -94,6 +96,18 @@ public final class HealthTracker implements NodeListener {
     public synchronized void onLeader(long id, long newTerm) {
         term = newTerm;
         leader = id;
+        publish();
+    }
+
+    @Override
+    public synchronized void onStalled(boolean isStalled) {
+        stalled = isStalled;
+        publish();
+    }
+
+    /** The replica's thread has stopped running, so that it cannot report a stall itself, or it runs again. */
+    public synchronized void onBlocked(boolean isBlocked) {
+        blocked = isBlocked;
         publish();
     }
 

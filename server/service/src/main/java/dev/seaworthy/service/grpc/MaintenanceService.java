@@ -1,8 +1,10 @@
 package dev.seaworthy.service.grpc;
 
 import dev.seaworthy.client.ExecutionTracker;
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.etcd.AlarmMember;
 import dev.seaworthy.etcd.AlarmRequest;
 import dev.seaworthy.etcd.AlarmResponse;
@@ -108,10 +110,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     private StatusResponse status(Outcome.Done<MaintenanceRequest.MemberStatus> done) {
         Status replica = done.value().replica();
+        ReplicaCondition condition = done.value().condition();
         long bytes = DiskUsage.bytes(data);
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(calls.headers().at(done.value().provisional() ? 0 : done.revision()))
-                .setReplica(ReplicaMessages.details(replica))
+                .setReplica(ReplicaMessages.details(replica, condition))
                 .setVersion(GrpcServices.ETCD_VERSION)
                 .setStorageVersion(STORAGE_VERSION)
                 .setRelease(version)
@@ -142,6 +145,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         if (replica.recovering()) {
             response.addErrors("this member's disk has lost entries that it is being given back");
         }
+        if (condition.stalled()) {
+            response.addErrors(Health.STALLED);
+        }
+        condition.divergences().stream()
+                .filter(it -> it.isOfState() && it.member().equals(replica.self()))
+                .forEach(it -> response.addErrors(it.describe()));
         return response.build();
     }
 
@@ -182,9 +191,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
         boolean modifies = request.getAction() != AlarmRequest.AlarmAction.GET;
-        calls.serve(request, client, () -> new MaintenanceRequest.Alarm(modifies), (full, header) -> {
+        calls.serve(request, client, () -> new MaintenanceRequest.Alarm(modifies), (alarms, header) -> {
             AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(header);
-            if (full) {
+            alarms.corruptNodeIds()
+                    .forEach(id -> response.addAlarmsBuilder().setMemberID(id).setAlarm(AlarmType.CORRUPT));
+            if (alarms.noSpace()) {
                 response.addAlarms(AlarmMember.newBuilder()
                         .setMemberID(header.getMemberId())
                         .setAlarm(AlarmType.NOSPACE));

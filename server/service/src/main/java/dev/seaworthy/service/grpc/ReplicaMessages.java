@@ -1,5 +1,7 @@
 package dev.seaworthy.service.grpc;
 
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.etcd.ReplicaDetails;
@@ -8,17 +10,39 @@ import dev.seaworthy.etcd.ReplicaDetails;
 public final class ReplicaMessages {
     private ReplicaMessages() {}
 
-    /** What the replica's own log says. */
-    public static ReplicaDetails details(Status replica) {
+    /** What the replica knows. */
+    public static ReplicaDetails details(Status replica, ReplicaCondition condition) {
         ReplicaDetails.Builder details = ReplicaDetails.newBuilder()
                 .setSelf(id(replica.self()))
                 .setLastTerm(replica.lastTerm())
                 .setLastIndex(replica.lastIndex())
-                .setRecovering(replica.recovering());
+                .setRecovering(replica.recovering())
+                .setStalled(condition.stalled());
+        condition.unresponsive().forEach(it -> details.addUnresponsive(id(it)));
+        for (Divergence found : condition.divergences()) {
+            details.addDivergencesBuilder()
+                    .setReplica(id(found.member()))
+                    .setState(found.isOfState())
+                    .setMajority(found.verdict() != Divergence.Verdict.NO_MAJORITY)
+                    .setHalted(found.verdict() == Divergence.Verdict.HALTED)
+                    .setFirstIndex(found.firstIndex())
+                    .setLastIndex(found.lastIndex());
+        }
         replica.configuration().voters().forEach(it -> details.addVoters(id(it)));
         replica.configuration().outgoing().forEach(it -> details.addOutgoing(id(it)));
         replica.configuration().learners().forEach(it -> details.addLearners(id(it)));
         return details.build();
+    }
+
+    /** The inverse of {@link #details} for one divergence. */
+    public static Divergence divergence(ReplicaDetails.Divergence message) {
+        Divergence.Verdict withMajority = message.getHalted() ? Divergence.Verdict.HALTED : Divergence.Verdict.REPORTED;
+        return new Divergence(
+                new Member(message.getReplica().getNode(), message.getReplica().getDisk()),
+                message.getState() ? Divergence.Kind.STATE : Divergence.Kind.RESULTS,
+                message.getMajority() ? withMajority : Divergence.Verdict.NO_MAJORITY,
+                message.getFirstIndex(),
+                message.getLastIndex());
     }
 
     private static ReplicaDetails.Id id(Member member) {

@@ -63,6 +63,7 @@ public final class HostMetrics {
                         certificateExpiry.getAsLong());
         metrics.gauge("seaworthy_node_answers", "The same as seaworthy_host_answers.", now != null);
         if (now != null) {
+            ConditionMetrics.add(metrics, health.stalled(), health.divergences());
             NodeMetrics.disk(metrics, health.disk(), health.usableBytes());
             metrics.gauge(
                     "seaworthy_raft_recovering",

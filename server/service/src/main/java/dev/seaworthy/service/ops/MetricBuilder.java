@@ -58,7 +58,7 @@ final class MetricBuilder {
     /** The name, help text and label of a metric family, and the function that returns an item's label value. */
     record Named<T>(String name, String help, String label, Function<T, String> value) {}
 
-    private static GaugeDataPointSnapshot point(Labels labels, double value) {
+    static GaugeDataPointSnapshot point(Labels labels, double value) {
         return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
     }
 

@@ -11,6 +11,7 @@ import dev.seaworthy.storage.thread.StorageStatistics;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Converts a member's status to metrics. Pure functions. */
 final class NodeMetrics {
@@ -20,6 +21,10 @@ final class NodeMetrics {
         MetricBuilder families = new MetricBuilder();
         server(families, now);
         raft(families, now.replica(), now.appliedIndex());
+        ConditionMetrics.add(
+                families,
+                now.condition().stalled() ? 1 : 0,
+                Map.of(0L, now.condition().divergences()));
         addCounters(families, now.counters());
         peers(families, now.replica().peers());
         storage(families, now.storage(), now.replica());

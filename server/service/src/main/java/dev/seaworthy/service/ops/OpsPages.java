@@ -139,6 +139,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
             NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional, Promotion promotion) {
         return Health.ofMember(new MemberHealth(
                 now.replica(),
+                now.condition(),
                 now.storage().condition(),
                 now.running(),
                 now.halt() == null ? null : now.halt().code(),

@@ -38,7 +38,7 @@ record ProbeRoutes(HealthProbes<?> probes) {
         checks.removeAll(excluded);
         if (excluded.contains(Health.LINEARIZABLE_READ)) {
             // In etcd, this is the only check that needs a leader.
-            checks.remove("leader");
+            checks.removeAll(List.of("leader", Health.PROGRESS));
         }
         return checks;
     }

@@ -26,8 +26,10 @@ import dev.seaworthy.server.port.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +62,8 @@ class CoreCallsTest {
                 new ServerOptions(
                         1, 1, limits, new TreeMap<>(), new TreeMap<>(), ServerOptions.Advertised.DEFAULT, false, null),
                 new CompositeStateMachine(records -> {}),
-                new ServerPorts(null, null, null, url -> url, new ServerObserver() {}));
+                new ServerPorts(null, null, null, url -> url, new ServerObserver() {}),
+                Optional.empty());
         channel = new ServiceChannel(core);
         calls = new CoreCalls(core, channel, HAND_OFF_BYTES, () -> Runnable::run);
         Member self = new Member(1, 1);
@@ -102,6 +105,29 @@ class CoreCallsTest {
                 submit(OpenStream.WATCH, Call.NO_TIMEOUT).getNow(null));
         unblocked.complete(null);
         waiting.forEach(call -> assertNull(call.join().cause()));
+    }
+
+    @Test
+    void blockedLoopEndsOnlyTheStreamsThatRequireALeaderAndEachOnce() {
+        channel.post(unblocked::join);
+        List<Cause> causes = new CopyOnWriteArrayList<>();
+        Call<Void> strict = new Call<>(OpenStream.WATCH, Credentials.NONE, 1, 0, Call.NO_TIMEOUT, true, false);
+        calls.submit(strict, (outcome, held) -> causes.add(outcome.cause()));
+        CompletableFuture<Outcome<Void>> patient = submit(OpenStream.WATCH, Call.NO_TIMEOUT);
+        LoopWatchdog watchdog = new LoopWatchdog(calls::execute, calls::setBlocked);
+        for (int i = 0; i < LoopWatchdog.TICKS_MAX; i++) {
+            watchdog.tick();
+        }
+        assertEquals(List.of(), causes);
+
+        watchdog.tick();
+        calls.submit(strict, (outcome, held) -> causes.add(outcome.cause()));
+        assertFalse(patient.isDone());
+
+        unblocked.complete(null);
+        node.stopNow();
+        assertEquals(Cause.STOPPED, patient.join().cause());
+        assertEquals(List.of(Cause.NO_LEADER, Cause.NO_LEADER), causes);
     }
 
     @Test

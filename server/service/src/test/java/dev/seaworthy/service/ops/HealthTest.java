@@ -25,6 +25,7 @@ import dev.seaworthy.node.transport.TransportStatus;
 import dev.seaworthy.storage.thread.StorageStatistics;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +105,8 @@ class HealthTest {
     @Test
     void hostNamesTheGroupsWithDamagedDatabasesAndStaysInService() {
         HostStatus status = new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, 0, 0, 0, 0, 0);
-        HealthReport report = Health.ofHost(new HostHealth(status, 0, 0, List.of(7L), DiskCondition.OK, 0));
+        HealthReport report =
+                Health.ofHost(new HostHealth(status, 0, 0, 0, new TreeMap<>(), List.of(7L), DiskCondition.OK, 0));
 
         assertEquals(
                 "the databases of groups [7] are damaged",
@@ -126,6 +128,8 @@ class HealthTest {
                 new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, leaderless, 0, halted, 0, 0),
                 opening,
                 0,
+                0,
+                new TreeMap<>(),
                 List.of(),
                 disk,
                 0)));

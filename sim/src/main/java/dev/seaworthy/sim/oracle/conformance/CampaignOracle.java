@@ -55,7 +55,10 @@ final class CampaignOracle {
 
     void onSave(HardState state) {
         HardState before = process.hardState;
-        if (state.votedFor() == null || state.term() == before.term() && before.votedFor() != null) {
+        // A replica that begins a recovery only gives up its vote. RecoveryOracle checks that it stays a follower.
+        if (state.votedFor() == null
+                || state.recovering()
+                || state.term() == before.term() && before.votedFor() != null) {
             return;
         }
         waitsSinceNanos = process.nowNanos;

@@ -12,6 +12,8 @@ public enum Check {
     REPLICATION_PROGRESSES,
     /** The probes of a member say whether it serves. A case is one periodic check of one process. */
     HEALTH_IS_TRUE,
+    /** A replica that differs from the others is reported in time. A case is one deadline after a fault. */
+    DIVERGENCE_IS_REPORTED,
     /** The log of a member stays bounded. A case is one periodic check of one process. */
     DISK_IS_BOUNDED,
     /** An unknown outcome has a fault or a timeout that explains it. */

@@ -35,7 +35,8 @@ final class SpaceRecovery {
 
     void awaitAlarm() {
         session.call(1, new MaintenanceRequest.Alarm(false), outcome -> {
-            if (outcome instanceof Outcome.Done<Boolean> done && done.value()) {
+            if (outcome instanceof Outcome.Done<MaintenanceRequest.Alarms> done
+                    && done.value().noSpace()) {
                 stepNanos = world.now();
                 delete();
             } else if (world.lacksSpace(1) && excuse() == null && isOverdue()) {

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -96,7 +97,7 @@ final class DrillNetwork {
             // All members forward in frames, so none needs a relay.
             ServerPorts ports = new ServerPorts(
                     (kind, work, done) -> work(work, done), null, new SimCryptography(draws), url -> url, this);
-            core = new ServerCore(options, machine, ports);
+            core = new ServerCore(options, machine, ports, Optional.empty());
 
             Limits limits = Limits.DEFAULT.withTimeoutsNanos(TIMEOUT_NANOS / 6, TIMEOUT_NANOS / 2, TIMEOUT_NANOS);
             replica = new Replica(

@@ -31,6 +31,9 @@ public interface ClusterFacts extends ViolationSink {
     /** The leader as far as a running node knows; 0 if it knows none. */
     long leaderKnownTo(int node);
 
+    /** Whether its replica is stalled, which {@code StallOracle} judges. */
+    boolean isStalled(int node);
+
     /** Whether a node runs, leads in this term, and is not stopping. */
     boolean leads(int node, long term);
 

@@ -47,9 +47,9 @@ final class FieldOracle {
             return log.at(index).index() >= log.at(call.committedIndex).index() && index <= done.index()
                     ? null
                     : "index of the snapshot";
-        } else if (call.request() instanceof MaintenanceRequest.Alarm && call.excuse(cluster) == null) {
-            return done.value()
-                            .equals(state.store().footprint()
+        } else if (done.value() instanceof MaintenanceRequest.Alarms alarms && call.excuse(cluster) == null) {
+            return alarms.noSpace()
+                            == (state.store().footprint()
                                     > cluster.spec().limits().storeBytesMax())
                     ? null
                     : "alarm";

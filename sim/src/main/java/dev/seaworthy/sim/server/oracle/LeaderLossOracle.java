@@ -14,9 +14,9 @@ import dev.seaworthy.server.port.ServerLimits;
 import java.util.List;
 
 /**
- * Checks what one process does with calls while it knows no leader. A call that requires one is rejected at once, or
- * after the grace period if it is a stream or a lock wait. Any other call waits for an election as long as its timeouts
- * allow. Times are those of the member's clock. Not thread safe.
+ * Checks what one process does with calls while it knows no leader, or is stalled. A call that requires one is rejected
+ * at once, or after the grace period if it is a stream or a lock wait. Any other call waits for an election as long as
+ * its timeouts allow. Times are those of the member's clock. Not thread safe.
  */
 final class LeaderLossOracle {
     static final String LEADER_LOSS = "LeaderLoss";
@@ -132,9 +132,9 @@ final class LeaderLossOracle {
     /** The run is over, and these calls are open. */
     void ran(List<CallRecord<?>> open, long nowNanos) {
         boolean hadLeader = hasLeader;
-        hasLeader = cluster.leaderKnownTo(node) != 0;
+        hasLeader = cluster.leaderKnownTo(node) != 0 && !cluster.isStalled(node);
         everHadLeader |= hasLeader;
-        knewLeaderNanos = hasLeader ? cluster.now() : knewLeaderNanos;
+        knewLeaderNanos = cluster.leaderKnownTo(node) != 0 ? cluster.now() : knewLeaderNanos;
         ledNanos = cluster.leaderKnownTo(node) == node ? cluster.now() : ledNanos;
         if (hadLeader || lostNanos < 0) {
             lostNanos = nowNanos;

@@ -1,0 +1,248 @@
+package dev.seaworthy.engine.digest;
+
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.ApplyListener;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Exchanges the digests of one replica, and halts it if it has diverged. The package description has the protocol.
+ * Whatever may have been lost is repeated at doubling intervals, so an idle group falls silent even if its leader runs
+ * a release that never answers. Not thread safe.
+ */
+public final class DigestChecker implements ReplicaExtension, ApplyListener {
+    private static final int DOUBLINGS_MAX = 16;
+    private static final int INITIAL_CHECK_INTERVALS = 5;
+    private static final String AFTER_HALT =
+            ". It keeps its data, and starts again only with the divergence policy 'report'";
+
+    private final DigestSource source;
+    private final DigestOptions options;
+    private final DigestRecorder recorder;
+    private ExtensionHost host;
+    private List<Finding> findings = List.of();
+    private long verifiedIndex;
+    private long initialIndex;
+    private long initialDeadlineNanos;
+
+    // These are valid for one leader's term.
+    private Member leader;
+    private long term;
+    private long verdictSequence;
+    private long acknowledgedIndex;
+
+    /** Null unless this replica leads. */
+    private DigestJudge judge;
+
+    private long reportedIndex;
+    private long reportedNanos;
+    private int repetitions;
+
+    /** Null unless the replica is about to halt. */
+    private String haltEvidence;
+
+    private long haltDeadlineNanos;
+
+    private DigestChecker(DigestSource source, DigestOptions options) {
+        this.source = source;
+        this.options = options;
+        recorder = new DigestRecorder(source, options.intervalNanos());
+    }
+
+    /** A new checker for one replica; empty if the options disable it. */
+    public static Optional<DigestChecker> of(DigestSource source, DigestOptions options) {
+        return options.intervalNanos() == 0 ? Optional.empty() : Optional.of(new DigestChecker(source, options));
+    }
+
+    /** Returns a replica's extensions with its checker. */
+    public static List<ReplicaExtension> addTo(List<ReplicaExtension> extensions, Optional<DigestChecker> checker) {
+        return Stream.concat(extensions.stream(), checker.stream()).toList();
+    }
+
+    @Override
+    public void start(ExtensionHost started) {
+        host = started;
+        reportedNanos = host.now() - options.intervalNanos();
+        if (!host.core().hardState().diverged()) {
+            return;
+        }
+        if (options.policy() == DivergencePolicy.REPORT) {
+            host.saveDiverged(false);
+        } else {
+            host.halt(
+                    HaltCode.DIVERGED,
+                    "this replica has halted before, because it differed from the majority: replace it;"
+                            + " see docs/operators/divergence.md" + AFTER_HALT);
+        }
+    }
+
+    @Override
+    public void beforeApply(LogEntry entry) {
+        recorder.beforeApply(entry);
+    }
+
+    @Override
+    public void afterApply(LogEntry entry, byte[] result) {
+        recorder.afterApply(entry.index(), result);
+    }
+
+    /**
+     * Whether a server that has caught up may begin to serve, as far as {@link DigestOptions#verifiesAtStart} is
+     * concerned. The first call begins the check. As in etcd, the server goes on if no majority can compare.
+     */
+    public boolean passesInitialCheck() {
+        if (!options.verifiesAtStart()) {
+            return true;
+        }
+        if (initialIndex == 0) {
+            initialIndex = host.replica().appliedIndex();
+            reportedNanos = host.now() - options.intervalNanos();
+            initialDeadlineNanos = host.now() + INITIAL_CHECK_INTERVALS * options.intervalNanos();
+        }
+        boolean isOver = verifiedIndex >= initialIndex || host.now() >= initialDeadlineNanos;
+        if (!isOver) {
+            // A majority may have formed since the last verdict, so ask again.
+            acknowledgedIndex = Math.min(acknowledgedIndex, initialIndex - 1);
+            repetitions = 0;
+        }
+        return isOver && haltEvidence == null;
+    }
+
+    @Override
+    public void onMessage(Member from, ExtensionMessage type, DataInputStream body) throws IOException {
+        if (haltEvidence != null) {
+            return;
+        }
+        followLeader();
+        if (type == ExtensionMessage.DIGEST_REPORT && judge != null) {
+            judge.add(from, DigestReport.read(body), host.now());
+            judgeAll();
+            sendVerdict(from);
+        } else if (type == ExtensionMessage.DIGEST_VERDICT && from.equals(leader)) {
+            onVerdict(DigestVerdict.read(body));
+        }
+    }
+
+    private void followLeader() {
+        RaftCore core = host.core();
+        if (term != core.term() || !Objects.equals(leader, core.leader())) {
+            verdictSequence = term == core.term() ? verdictSequence : 0;
+            term = core.term();
+            leader = core.leader();
+            acknowledgedIndex = 0;
+            repetitions = 0;
+            judge = core.self().equals(leader) ? new DigestJudge(options.intervalNanos(), findings) : null;
+        }
+    }
+
+    @Override
+    public void afterRun() {
+        if (haltEvidence != null) {
+            boolean isSaved = host.core().hardState().diverged() && host.core().isHardStateDurable();
+            if (isSaved || host.now() >= haltDeadlineNanos) {
+                host.halt(HaltCode.DIVERGED, haltEvidence);
+            }
+            return;
+        }
+        followLeader();
+        if (host.now() < nextDeadlineNanos()) {
+            return;
+        }
+        repetitions = hasNews() ? 0 : Math.min(repetitions + 1, DOUBLINGS_MAX);
+        reportedIndex = host.replica().appliedIndex();
+        reportedNanos = host.now();
+        if (judge == null) {
+            if (host.acceptsNewMessages(leader)) {
+                report().ifPresent(it -> host.send(leader, ExtensionMessage.DIGEST_REPORT, it));
+            }
+        } else if (!judgeAll() && !findings.isEmpty()) {
+            host.core().configuration().members().forEach(this::sendVerdict);
+        }
+    }
+
+    private boolean hasNews() {
+        return host.replica().appliedIndex() != reportedIndex || judge != null && judge.isWaiting();
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        if (haltEvidence != null) {
+            return haltDeadlineNanos;
+        }
+        boolean hasWork = acknowledgedIndex < host.replica().appliedIndex()
+                || judge != null && (judge.isWaiting() || !findings.isEmpty());
+        return hasWork && leader != null && !host.isLoading()
+                ? Math.max(host.now(), reportedNanos + (options.intervalNanos() << (hasNews() ? 0 : repetitions)))
+                : Long.MAX_VALUE;
+    }
+
+    /** Empty if the state machine cannot be used. */
+    private Optional<DigestReport> report() {
+        if (host.isLoading()) {
+            return Optional.empty();
+        }
+        try {
+            List<DigestWindow> windows =
+                    recorder.windowsAfter(acknowledgedIndex, host.replica().appliedIndex());
+            return Optional.of(new DigestReport(host.processId(), source.version(), options.policy(), windows));
+        } catch (RuntimeException e) {
+            host.halt(HaltCode.STATE_MACHINE_FAILED, "the state machine failed to compute its digest: " + e);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the findings have changed, in which case they have been sent to all members. */
+    private boolean judgeAll() {
+        List<Finding> before = findings;
+        report().ifPresent(own -> judge.add(leader, own, host.now()));
+        judge.judge(host.core().configuration(), host.now());
+        onVerdict(judge.verdictFor(leader));
+        if (findings.equals(before)) {
+            return false;
+        }
+        repetitions = 0;
+        host.core().configuration().members().forEach(this::sendVerdict);
+        return true;
+    }
+
+    private void sendVerdict(Member to) {
+        if (!to.equals(leader) && host.acceptsNewMessages(to)) {
+            host.send(to, ExtensionMessage.DIGEST_VERDICT, judge.verdictFor(to));
+        }
+    }
+
+    private void onVerdict(DigestVerdict verdict) {
+        if (verdict.sequence() <= verdictSequence) {
+            return;
+        }
+        verdictSequence = verdict.sequence();
+        boolean isForThisProcess = verdict.process() == host.processId();
+        acknowledgedIndex = isForThisProcess ? verdict.receivedIndex() : 0;
+        verifiedIndex = isForThisProcess ? verdict.verifiedIndex() : 0;
+        findings = verdict.findings();
+        host.reportDivergences(findings.stream().map(Finding::divergence).toList());
+        for (Finding finding : findings) {
+            Divergence found = finding.divergence();
+            if (finding.halts()
+                    && finding.process() == host.processId()
+                    && found.member().equals(host.core().self())) {
+                haltEvidence = found.describe() + ": " + found.remedy() + AFTER_HALT;
+                // A stalled disk must not keep it serving. Without the mark, its next process is found out again.
+                haltDeadlineNanos = host.now() + options.intervalNanos();
+                host.saveDiverged(true);
+            }
+        }
+    }
+}

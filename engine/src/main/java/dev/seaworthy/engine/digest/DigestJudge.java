@@ -1,0 +1,227 @@
+package dev.seaworthy.engine.digest;
+
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.Divergence.Kind;
+import dev.seaworthy.engine.condition.Divergence.Verdict;
+import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Compares the windows of all members during one leader's term, and keeps at most one finding for each member. A
+ * finding ends when its member leaves the configuration, or when a later process of it agrees with a majority. Not
+ * thread safe.
+ */
+final class DigestJudge {
+    /** For so many intervals, a difference waits for the voters that could still form a majority. */
+    private static final int PATIENCE_INTERVALS = 3;
+
+    /** The process of a member that has reported last. */
+    private static final class Reporter {
+        private final Member member;
+        private final long process;
+        private final long version;
+        private final DivergencePolicy policy;
+
+        /** The last index at which it has agreed with a majority. */
+        private final Map<Kind, Long> agreed = new EnumMap<>(Kind.class);
+
+        private long receivedIndex;
+
+        Reporter(Member member, DigestReport report) {
+            this.member = member;
+            process = report.process();
+            version = report.version();
+            policy = report.policy();
+        }
+    }
+
+    private record Sample(Reporter from, DigestWindow window) {
+        /** Null if there is nothing to compare. */
+        Object value(Kind kind) {
+            if (kind == Kind.STATE) {
+                return window.state();
+            }
+            return window.firstIndex() > window.lastIndex() ? null : window.results();
+        }
+
+        boolean isComparableTo(Sample other, Kind kind) {
+            return value(kind) != null
+                    && (kind == Kind.STATE
+                            ? from.version == other.from.version
+                            : window.firstIndex() == other.window.firstIndex());
+        }
+    }
+
+    /** The windows that end at one index. */
+    private record Comparison(long sinceNanos, List<Sample> samples) {}
+
+    private final long intervalNanos;
+    private final TreeMap<Member, Reporter> reporters = new TreeMap<>();
+    private final TreeMap<Member, Finding> findings = new TreeMap<>();
+    private final TreeMap<Long, Comparison> comparisons = new TreeMap<>();
+
+    /** The indexes of the comparisons that have new samples, or that wait for a majority. */
+    private final TreeSet<Long> undecided = new TreeSet<>();
+
+    private Configuration members = Configuration.NONE;
+    private long sequence;
+
+    /** @param inherited what earlier leaders have found */
+    DigestJudge(long intervalNanos, List<Finding> inherited) {
+        this.intervalNanos = intervalNanos;
+        inherited.forEach(it -> findings.put(it.divergence().member(), it));
+    }
+
+    void add(Member member, DigestReport report, long nowNanos) {
+        Reporter known = reporters.get(member);
+        Reporter from = known != null && known.process == report.process() ? known : new Reporter(member, report);
+        reporters.put(member, from);
+        for (DigestWindow window : report.windows()) {
+            if (window.lastIndex() > from.receivedIndex) {
+                from.receivedIndex = window.lastIndex();
+                comparisons
+                        .computeIfAbsent(window.lastIndex(), index -> new Comparison(nowNanos, new ArrayList<>()))
+                        .samples()
+                        .add(new Sample(from, window));
+                undecided.add(window.lastIndex());
+            }
+        }
+    }
+
+    /** Judges what has been added, in the order of the log. */
+    void judge(Configuration configuration, long nowNanos) {
+        members = configuration;
+        reporters.keySet().removeIf(it -> !members.contains(it));
+        findings.keySet().removeIf(it -> !members.contains(it));
+        undecided.removeIf(index -> decide(comparisons.get(index), nowNanos));
+        long passedIndex = members.members().stream()
+                .mapToLong(it -> reporters.containsKey(it) ? reporters.get(it).receivedIndex : 0)
+                .min()
+                .orElse(0);
+        long expiredNanos = nowNanos - DigestRecorder.RETAINED_INTERVALS * intervalNanos;
+        // The last one stays, for a member that restarts while the group is idle.
+        while (comparisons.size() > 1) {
+            Map.Entry<Long, Comparison> first = comparisons.firstEntry();
+            boolean isNeeded = undecided.contains(first.getKey())
+                    || first.getKey() > passedIndex && first.getValue().sinceNanos() > expiredNanos;
+            if (isNeeded && comparisons.size() <= DigestRecorder.WINDOWS_MAX) {
+                break;
+            }
+            undecided.remove(comparisons.pollFirstEntry().getKey());
+        }
+    }
+
+    /** Returns false if a difference still waits for more voters. */
+    private boolean decide(Comparison comparison, long nowNanos) {
+        List<Sample> samples = comparison.samples();
+        samples.removeIf(it -> !it.from().equals(reporters.get(it.from().member)));
+        boolean isFinal = nowNanos - comparison.sinceNanos() >= PATIENCE_INTERVALS * intervalNanos;
+        boolean decided = true;
+        for (Kind kind : List.of(Kind.STATE, Kind.RESULTS)) {
+            for (Sample sample : samples) {
+                if (sample.value(kind) == null
+                        || judgeByMajority(sample, samples, kind)
+                        || !isDisputed(sample, samples, kind)) {
+                    continue;
+                }
+                decided &= isFinal;
+                if (isFinal) {
+                    onDiffers(sample, kind, Verdict.NO_MAJORITY);
+                }
+            }
+        }
+        return decided;
+    }
+
+    /** Returns false if no majority agrees on a value that the sample can be compared with. */
+    private boolean judgeByMajority(Sample sample, List<Sample> all, Kind kind) {
+        List<Sample> witnesses = all.stream()
+                .filter(it -> it.isComparableTo(sample, kind) && (it.equals(sample) || !hasFinding(it, Finding::halts)))
+                .toList();
+        for (Sample candidate : witnesses) {
+            Object value = candidate.value(kind);
+            List<Member> agreeing = witnesses.stream()
+                    .filter(it -> it.value(kind).equals(value))
+                    .map(it -> it.from().member)
+                    .toList();
+            if (members.isQuorum(agreeing::contains)) {
+                if (value.equals(sample.value(kind))) {
+                    onAgrees(sample, kind);
+                } else {
+                    onDiffers(sample, kind, sample.from().policy.haltsOn(kind) ? Verdict.HALTED : Verdict.REPORTED);
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A difference from a member that is known to be wrong says nothing about this one. */
+    private boolean isDisputed(Sample sample, List<Sample> all, Kind kind) {
+        return all.stream()
+                .anyMatch(it -> it.isComparableTo(sample, kind)
+                        && !it.value(kind).equals(sample.value(kind))
+                        && !hasFinding(it, Finding::hasMajority));
+    }
+
+    private boolean hasFinding(Sample sample, Predicate<Finding> wanted) {
+        Finding finding = findings.get(sample.from().member);
+        return finding != null && wanted.test(finding);
+    }
+
+    private void onAgrees(Sample sample, Kind kind) {
+        Reporter from = sample.from();
+        DigestWindow window = sample.window();
+        from.agreed.merge(kind, window.lastIndex(), Math::max);
+        Finding known = findings.get(from.member);
+        if (known == null
+                || known.divergence().kind() != kind
+                || window.lastIndex() < known.divergence().lastIndex()) {
+            return;
+        }
+        boolean coversFinding =
+                kind == Kind.STATE || window.firstIndex() <= known.divergence().lastIndex();
+        if (known.process() != from.process || !known.hasMajority() && coversFinding) {
+            findings.remove(from.member);
+        }
+    }
+
+    private void onDiffers(Sample sample, Kind kind, Verdict verdict) {
+        Reporter from = sample.from();
+        DigestWindow window = sample.window();
+        long agreedIndex = from.agreed.getOrDefault(kind, 0L);
+        // A state carries every difference since it last agreed. Results belong to their window.
+        long firstIndex = Math.max(
+                kind == Kind.STATE ? 1 : window.firstIndex(), agreedIndex < window.lastIndex() ? agreedIndex + 1 : 1);
+        Finding found =
+                new Finding(from.process, new Divergence(from.member, kind, verdict, firstIndex, window.lastIndex()));
+        findings.merge(
+                from.member,
+                found,
+                (known, next) -> known.process() != next.process() || Finding.BY_SEVERITY.compare(next, known) > 0
+                        ? next
+                        : known);
+    }
+
+    /** Whether {@link #judge} has to be called again even if nothing is added. */
+    boolean isWaiting() {
+        return !undecided.isEmpty();
+    }
+
+    DigestVerdict verdictFor(Member member) {
+        Reporter to = reporters.get(member);
+        List<Finding> all = List.copyOf(findings.values());
+        return to == null
+                ? new DigestVerdict(++sequence, 0, 0, 0, all)
+                : new DigestVerdict(
+                        ++sequence, to.process, to.receivedIndex, to.agreed.getOrDefault(Kind.STATE, 0L), all);
+    }
+}

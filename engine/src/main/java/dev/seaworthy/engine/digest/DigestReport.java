@@ -1,0 +1,34 @@
+package dev.seaworthy.engine.digest;
+
+import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.entry.Encodable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * What a member sends its leader.
+ *
+ * @param process the sender's {@linkplain dev.seaworthy.engine.host.ExtensionHost#processId process}
+ * @param version see {@link DigestSource#version}
+ * @param windows in ascending order
+ */
+record DigestReport(long process, long version, DivergencePolicy policy, List<DigestWindow> windows)
+        implements Encodable {
+    @Override
+    public void writeTo(DataOutputStream out) throws IOException {
+        out.writeLong(process);
+        out.writeLong(version);
+        Fields.writeEnum(out, policy, DivergencePolicy.values());
+        Fields.writeList(out, windows);
+    }
+
+    static DigestReport read(DataInputStream in) throws IOException {
+        return new DigestReport(
+                in.readLong(),
+                in.readLong(),
+                Fields.readEnum(in, DivergencePolicy.values()),
+                Fields.readList(in, DigestWindow::read));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.ReplicaCondition;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.PeerStatus;
+import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
+import java.util.List;
+
+/**
+ * Keeps the {@link ReplicaCondition}, and reports its changes. Progress is measured by its effect, so it covers every
+ * cause: a link that works in one direction, a full disk, a hung database, a long snapshot. Not thread safe.
+ */
+final class ConditionTracker implements ReplicaExtension {
+    /** A stall lasts at least so many of the longest election timeouts, so that an election is none. */
+    private static final int STALL_TIMEOUTS = 3;
+
+    private final ReplicaObserver observer;
+    private ExtensionHost host;
+    private long leaderCommit;
+    private long steps;
+
+    /** When the replica counts as stalled unless it applies something; {@link Long#MAX_VALUE} if it lacks nothing. */
+    private long deadlineNanos = Long.MAX_VALUE;
+
+    private boolean stalled;
+    private List<Divergence> divergences = List.of();
+
+    ConditionTracker(ReplicaObserver observer) {
+        this.observer = observer;
+    }
+
+    @Override
+    public void start(ExtensionHost started) {
+        host = started;
+    }
+
+    /** To be called after the core has handled a message. The core's commitIndex stops at the end of its own log. */
+    void onReceived(Message message) {
+        if (message instanceof Message.AppendEntries append
+                && append.from().equals(host.core().leader())) {
+            leaderCommit = Math.max(leaderCommit, append.leaderCommit());
+        }
+    }
+
+    @Override
+    public void afterRun() {
+        long before = steps;
+        steps = host.replica().parts().applier().steps();
+        if (host.hasApplied(knownCommitIndex())) {
+            deadlineNanos = Long.MAX_VALUE;
+        } else if (steps != before || deadlineNanos == Long.MAX_VALUE) {
+            deadlineNanos = host.now() + timeoutNanos();
+        }
+        boolean isOverdue = host.now() >= deadlineNanos;
+        if (isOverdue != stalled) {
+            stalled = isOverdue;
+            if (stalled) {
+                host.probe(ReplicaProbe.APPLY_STALLED);
+            }
+            observer.onStalled(stalled);
+        }
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        return stalled ? Long.MAX_VALUE : deadlineNanos;
+    }
+
+    private long timeoutNanos() {
+        return STALL_TIMEOUTS * host.limits().electionTimeoutMaxNanos();
+    }
+
+    long knownCommitIndex() {
+        return Math.max(leaderCommit, host.core().commitIndex());
+    }
+
+    boolean isStalled() {
+        return stalled;
+    }
+
+    List<Divergence> divergences() {
+        return divergences;
+    }
+
+    void setDivergences(List<Divergence> current) {
+        List<Divergence> before = divergences;
+        divergences = current;
+        current.stream().filter(it -> !before.contains(it)).forEach(observer::onDivergence);
+    }
+
+    ReplicaCondition condition(Status status) {
+        List<Member> unresponsive = status.peers().stream()
+                .filter(peer -> peer.contactNanos() < host.now() - timeoutNanos())
+                .map(PeerStatus::member)
+                .toList();
+        return new ReplicaCondition(stalled, unresponsive, divergences);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.seaworthy.kv.members;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.session.StateDigest;
+
+/**
+ * The digests of the store and the application. The member records are left out, because each member of a restored
+ * cluster builds them from its own options.
+ */
+record CompositeDigests(CompositeStateMachine machine, DigestSource application) implements DigestSource {
+    @Override
+    public StateDigest state() {
+        StateDigest store = machine.store().digest();
+        StateDigest own = application.state();
+        return own == null
+                ? store
+                : StateDigest.of(
+                        new Digest(store.high(), store.low()).add(own.high()).add(own.low()));
+    }
+
+    @Override
+    public long version() {
+        return new Digest()
+                .add(machine.store().digestVersion())
+                .add(application.version())
+                .low();
+    }
+
+    @Override
+    public boolean addEffects(long index, Digest digest) {
+        boolean isForApplication =
+                machine.hasApplication() && machine.application().lastApplied() == index;
+        return !isForApplication || application.addEffects(index, digest);
+    }
+}

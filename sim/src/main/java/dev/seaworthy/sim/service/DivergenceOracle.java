@@ -1,0 +1,227 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.digest.DigestOptions;
+import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.FailureSignature;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.world.World;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Makes replicas of one group differ, and checks both directions of the comparison: every reported divergence was
+ * injected, within the entries that it names, and every injected one is reported while all members serve.
+ */
+public final class DivergenceOracle {
+    private static final String DIVERGENCE = "Divergence";
+
+    /** In production, the intervals are seconds. */
+    private static final int REPORTED_INTERVALS = 10;
+
+    private final World world;
+    private final ServiceModel model;
+    private final Map<Integer, Source> current = new TreeMap<>();
+    private final List<Source> diverged = new ArrayList<>();
+    private final Set<Divergence> reported = new LinkedHashSet<>();
+    private long restoredNanos;
+
+    /** Whether a voter that differs may have been a majority alone. */
+    private boolean hadSoleVoter;
+
+    DivergenceOracle(World world, ServiceModel model) {
+        this.world = world;
+        this.model = model;
+    }
+
+    /** The options of a process. Some operators ignore a divergence, which also lets a halted replica start again. */
+    public static DigestOptions optionsOf(World world, int node, int process) {
+        DrawSequence draws = world.draws(RandomStream.DAMAGE, -node, process);
+        return new DigestOptions(
+                draws.oneOf(List.of(DivergencePolicy.values())),
+                Objects.requireNonNullElse(world.scenario().replica().digestNanos(), 0L),
+                false);
+    }
+
+    /** Returns the source for a replica that starts. */
+    public DigestSource onStarting(int node, DigestSource real, DivergencePolicy policy) {
+        onRestored();
+        current.put(node, new Source(node, real, policy));
+        return current.get(node);
+    }
+
+    /** A replica has skipped entries, so it cannot compare the results of its current window. */
+    public void onRestored() {
+        restoredNanos = world.now();
+    }
+
+    /** Makes the running replica of a node differ from its next command on. */
+    public void inject(int node, Fault fault) {
+        Source source = current.get(node);
+        if (source != null
+                && source.kind == null
+                && world.scenario().replica().digestNanos() != null
+                && model.replicas().runsNewestRelease(node)) {
+            source.kind = fault.id() % 3 == 0 ? Divergence.Kind.RESULTS : Divergence.Kind.STATE;
+        }
+    }
+
+    /** A replica has learned of a divergence. The first one to do so is the leader that has found it. */
+    public void onReported(Divergence found, Configuration members) {
+        hadSoleVoter |= members.voters().size() == 1;
+        boolean blamesMember = found.verdict() != Divergence.Verdict.NO_MAJORITY && !hadSoleVoter;
+        boolean isTrue = diverged.stream()
+                .filter(it -> it.kind == found.kind() && it.index <= found.lastIndex())
+                .anyMatch(it -> !blamesMember || it.node == found.member().nodeId() && it.index >= found.firstIndex());
+        if (reported.add(found) && !isTrue) {
+            report("FALSE_ALARM", "a leader reports that ", found.describe(), ", but no fault has caused that");
+        }
+    }
+
+    /** A replica halts for a divergence. */
+    public void onHalted(int node, HardState state) {
+        DivergencePolicy policy = current.get(node).policy;
+        if (policy == DivergencePolicy.REPORT
+                || !state.diverged()
+                || reported.stream()
+                        .noneMatch(it -> it.member().nodeId() == node && it.verdict() == Divergence.Verdict.HALTED)) {
+            report(
+                    "WRONG_HALT",
+                    Sentence.node(node),
+                    " halts against its policy, without a verdict, or without a mark");
+        }
+        current.get(node).halted = true;
+        world.disturbances().occur(node);
+    }
+
+    /** A replica has applied an entry. */
+    public void onApplied(int node, LogEntry entry, boolean startedAsDiverged) {
+        Source source = current.get(node);
+        if (source != null && source.kind != null && entry.kind() == EntryKind.COMMAND) {
+            // The fault strikes even if the replica never asks for digests.
+            source.addEffects(entry.index(), new Digest());
+        }
+        if (startedAsDiverged && source.policy != DivergencePolicy.REPORT) {
+            report("RUNS_AGAIN", Sentence.node(node), " has halted for a divergence, but runs after a restart");
+        }
+    }
+
+    private void awaitReport(Source source) {
+        long intervalNanos = world.scenario().replica().digestNanos();
+        long sinceNanos = world.now() - 2 * intervalNanos;
+        // Whatever a fault has lost is repeated at doubling intervals.
+        long waitNanos = REPORTED_INTERVALS * intervalNanos + 2 * model.callNanos() + world.now() - source.sinceNanos;
+        world.checkBeforeEnd(waitNanos, () -> {
+            Replica replica = model.replicas().replica(source.node);
+            if (replica == null || !source.equals(current.get(source.node))) {
+                world.judges(Check.DIVERGENCE_IS_REPORTED, source.halted ? null : "the process has ended");
+                return;
+            }
+            boolean isOfState = source.kind == Divergence.Kind.STATE;
+            boolean isComparable = model.allServe(sinceNanos)
+                    && model.isMember(source.node)
+                    && replica.core().configuration().voters().size() > 1
+                    && (isOfState ? sinceNanos > world.scenario().healNanos() : restoredNanos < sinceNanos)
+                    && IntStream.rangeClosed(1, world.scenario().nodes()).allMatch(model.replicas()::runsNewestRelease);
+            if (world.judges(Check.DIVERGENCE_IS_REPORTED, isComparable ? null : "not all members could compare")) {
+                requireReport(source, replica);
+            } else if (isOfState && sinceNanos <= world.scenario().healNanos()) {
+                awaitReport(source);
+            }
+        });
+    }
+
+    private void requireReport(Source source, Replica replica) {
+        Optional<Divergence> own = replica.condition().divergences().stream()
+                .filter(it -> it.member().nodeId() == source.node)
+                .findAny();
+        if (own.isEmpty()) {
+            report(
+                    "UNREPORTED",
+                    Sentence.node(source.node),
+                    " has differed since ",
+                    Sentence.index(source.index),
+                    " without a report");
+        } else if (own.get().verdict() != Divergence.Verdict.NO_MAJORITY
+                && source.policy.haltsOn(own.get().kind())
+                && own.get().lastIndex() >= source.index) {
+            report("STILL_RUNS", Sentence.node(source.node), " differs from the majority, but does not halt");
+        }
+    }
+
+    private void report(String code, Object... story) {
+        model.replicas().report(new FailureSignature(DIVERGENCE, code), story);
+    }
+
+    /** The real digests of one process, with the injected difference. */
+    private final class Source implements DigestSource {
+        private final int node;
+        private final DigestSource real;
+        private final DivergencePolicy policy;
+
+        /** Null without a fault. */
+        private Divergence.Kind kind;
+
+        /** The command from which it differs; 0 until then. */
+        private long index;
+
+        private long sinceNanos;
+        private boolean halted;
+
+        Source(int node, DigestSource real, DivergencePolicy policy) {
+            this.node = node;
+            this.real = real;
+            this.policy = policy;
+        }
+
+        @Override
+        public StateDigest state() {
+            StateDigest state = real.state();
+            return index > 0 && kind == Divergence.Kind.STATE
+                    ? new StateDigest(state.high(), state.low() + node)
+                    : state;
+        }
+
+        @Override
+        public long version() {
+            return real.version();
+        }
+
+        @Override
+        public boolean addEffects(long command, Digest digest) {
+            boolean isKnown = real.addEffects(command, digest);
+            if (!isKnown) {
+                onRestored();
+            } else if (kind != null && index == 0) {
+                index = command;
+                sinceNanos = world.now();
+                if (kind == Divergence.Kind.RESULTS || real.state() == null) {
+                    kind = Divergence.Kind.RESULTS;
+                    digest.add(node);
+                }
+                diverged.add(this);
+                awaitReport(this);
+            }
+            return isKnown;
+        }
+    }
+}

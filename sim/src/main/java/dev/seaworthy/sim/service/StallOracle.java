@@ -1,0 +1,67 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+
+/**
+ * Checks that a replica reports a stall if, and only if, it has long applied nothing of what it knows to be committed.
+ */
+public final class StallOracle {
+    private static final int STALLED_TIMEOUTS = 3;
+
+    private final int node;
+    private final long timeoutNanos;
+    private final ViolationSink sink;
+    private long leaderCommit;
+    private long appliedIndex = -1;
+    private long appliedNanos;
+    private long waitingNanos = Long.MAX_VALUE;
+
+    /** Creates the oracle of one replica in one process. */
+    public StallOracle(int node, long timeoutNanos, ViolationSink sink) {
+        this.node = node;
+        this.timeoutNanos = timeoutNanos;
+        this.sink = sink;
+    }
+
+    /** The replica is about to handle a message. */
+    public void onReceived(Message message, RaftCore core) {
+        if (message instanceof Message.AppendEntries append
+                && append.term() >= core.term()
+                && append.to().equals(core.self())) {
+            leaderCommit = Math.max(leaderCommit, append.leaderCommit());
+        }
+    }
+
+    /** The replica has run at this time of its clock. */
+    public void onTurnEnded(Replica replica, long nowNanos, long committedIndex) {
+        appliedNanos = replica.appliedIndex() == appliedIndex ? appliedNanos : nowNanos;
+        appliedIndex = replica.appliedIndex();
+        // A replica with a step to do asks for another turn at once.
+        boolean waits = appliedIndex < Math.max(leaderCommit, replica.core().commitIndex())
+                && replica.nextDeadlineNanos() > nowNanos;
+        waitingNanos = waits ? Math.max(appliedNanos, Math.min(waitingNanos, nowNanos)) : Long.MAX_VALUE;
+        if (replica.core().isHalted()) {
+            return;
+        }
+        if (replica.isStalled()
+                && (appliedIndex >= committedIndex || nowNanos - appliedNanos < STALLED_TIMEOUTS * timeoutNanos)) {
+            sink.report(
+                    "Health",
+                    "FALSE_STALL",
+                    Sentence.node(node),
+                    " reports a stall, although it applies what is committed");
+        } else if (!replica.isStalled() && nowNanos - STALLED_TIMEOUTS * timeoutNanos > waitingNanos) {
+            sink.report(
+                    "Health",
+                    "SILENT_STALL",
+                    Sentence.node(node),
+                    " stays at ",
+                    Sentence.index(appliedIndex),
+                    " without reporting a stall");
+        }
+    }
+}
