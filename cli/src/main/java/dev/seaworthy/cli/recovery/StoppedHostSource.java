@@ -38,14 +38,15 @@ record StoppedHostSource(Path data, long clusterId, StoppedHost host, Consumer<S
         Member replica = found.identity().member();
         StateDirectory files =
                 new StateDirectory(data.resolve(StateDirectory.NAME).resolve(StateFolders.nameOf(groupId, replica)));
+        if (found.hardState() != null && found.hardState().diverged()) {
+            warnings.accept("the replica of group " + groupId + " in " + data
+                    + " is not used: it has halted because it differed from the majority. If no other replica is left,"
+                    + " start this host once with the divergence policy 'report'");
+            return false;
+        }
         if (!found.verdict().opens()) {
             // An earlier state of the catalog would silently leave out groups.
             return groupId != GroupCatalog.GROUP_ID && saveWithoutLog(groupId, replica, files, out);
-        }
-        if (found.hardState().diverged()) {
-            warnings.accept("the replica of group " + groupId + " in " + data
-                    + " is not used: it has halted because it differed from the majority");
-            return false;
         }
         ReplicaPosition position = host.position(groupId);
         if (new Survivors(List.of(position)).mostRecent().isEmpty()) {

@@ -63,7 +63,7 @@ final class UpgradedProcess {
             byte[] add = CounterLogic.bytes("add");
             for (long round = 1; System.in.available() == 0; round++) {
                 node.propose(add).join();
-                member.execute(add).join();
+                member.propose(add).join();
                 groups.group(GROUP).execute(add).join();
                 store.put("k" + round % 50, "v" + round)
                         .exceptionally(unknown -> null)

@@ -196,7 +196,8 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
         try {
             List<DigestWindow> windows =
                     recorder.windowsAfter(acknowledgedIndex, host.replica().appliedIndex());
-            return Optional.of(new DigestReport(host.processId(), source.version(), options.policy(), windows));
+            return Optional.of(new DigestReport(
+                    host.processId(), source.version(), options.policy(), recorder.restoredIndex(), windows));
         } catch (RuntimeException e) {
             host.halt(HaltCode.STATE_MACHINE_FAILED, "the state machine failed to compute its digest: " + e);
             return Optional.empty();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Compares the windows of all members during one leader's term, and keeps at most one finding for each member. A
@@ -34,6 +35,7 @@ final class DigestJudge {
         private final Map<Kind, Long> agreed = new EnumMap<>(Kind.class);
 
         private long receivedIndex;
+        private long restoredIndex;
 
         Reporter(Member member, DigestReport report) {
             this.member = member;
@@ -84,6 +86,10 @@ final class DigestJudge {
         Reporter known = reporters.get(member);
         Reporter from = known != null && known.process == report.process() ? known : new Reporter(member, report);
         reporters.put(member, from);
+        from.restoredIndex = Math.max(from.restoredIndex, report.restoredIndex());
+        findings.computeIfPresent(
+                member,
+                (key, found) -> found.process() == from.process ? found : found.afterRestart(from.version != 0));
         for (DigestWindow window : report.windows()) {
             if (window.lastIndex() > from.receivedIndex) {
                 from.receivedIndex = window.lastIndex();
@@ -144,24 +150,39 @@ final class DigestJudge {
     /** Returns false if no majority agrees on a value that the sample can be compared with. */
     private boolean judgeByMajority(Sample sample, List<Sample> all, Kind kind) {
         List<Sample> witnesses = all.stream()
-                .filter(it -> it.isComparableTo(sample, kind) && (it.equals(sample) || !hasFinding(it, Finding::halts)))
+                .filter(it -> it.isComparableTo(sample, kind)
+                        && (it.equals(sample) || !hasFinding(it, Finding::disqualifies)))
                 .toList();
         for (Sample candidate : witnesses) {
             Object value = candidate.value(kind);
-            List<Member> agreeing = witnesses.stream()
+            List<Reporter> agreeing = witnesses.stream()
                     .filter(it -> it.value(kind).equals(value))
-                    .map(it -> it.from().member)
+                    .map(Sample::from)
                     .toList();
-            if (members.isQuorum(agreeing::contains)) {
+            if (isQuorum(agreeing.stream())) {
                 if (value.equals(sample.value(kind))) {
                     onAgrees(sample, kind);
-                } else {
+                } else if (isQuorum(agreeing.stream().filter(it -> it.restoredIndex < disputedSince(sample, kind)))) {
                     onDiffers(sample, kind, sample.from().policy.haltsOn(kind) ? Verdict.HALTED : Verdict.REPORTED);
                 }
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isQuorum(Stream<Reporter> agreeing) {
+        return members.isQuorum(agreeing.map(it -> it.member).toList()::contains);
+    }
+
+    /** A snapshot from this index on may be a copy of the other side of a dispute, and so cannot decide it. */
+    private long disputedSince(Sample sample, Kind kind) {
+        Finding known = findings.get(sample.from().member);
+        return known == null
+                        || known.hasMajority()
+                        || kind.compareTo(known.divergence().kind()) > 0
+                ? Long.MAX_VALUE
+                : known.divergence().firstIndex();
     }
 
     /** A difference from a member that is known to be wrong says nothing about this one. */

@@ -22,6 +22,7 @@ final class DigestRecorder {
     private final long intervalNanos;
     private final ArrayDeque<Finished> finished = new ArrayDeque<>();
     private long intervalsWithEntries;
+    private long restoredIndex;
 
     // The unfinished window.
     private long firstIndex = 1;
@@ -66,6 +67,11 @@ final class DigestRecorder {
                 .toList();
     }
 
+    /** See {@link DigestReport#restoredIndex}. */
+    long restoredIndex() {
+        return restoredIndex;
+    }
+
     private DigestWindow current() {
         return new DigestWindow(firstIndex, lastIndex, results.low(), source.state());
     }
@@ -73,6 +79,7 @@ final class DigestRecorder {
     /** A snapshot may have replaced entries. */
     private void skipTo(long appliedIndex) {
         if (appliedIndex != lastIndex) {
+            restoredIndex = appliedIndex;
             beginAfter(appliedIndex);
         }
     }

@@ -12,15 +12,17 @@ import java.util.List;
  *
  * @param process the sender's {@linkplain dev.seaworthy.engine.host.ExtensionHost#processId process}
  * @param version see {@link DigestSource#version}
+ * @param restoredIndex the last entry that this process has not applied itself, but taken from a snapshot
  * @param windows in ascending order
  */
-record DigestReport(long process, long version, DivergencePolicy policy, List<DigestWindow> windows)
+record DigestReport(long process, long version, DivergencePolicy policy, long restoredIndex, List<DigestWindow> windows)
         implements Encodable {
     @Override
     public void writeTo(DataOutputStream out) throws IOException {
         out.writeLong(process);
         out.writeLong(version);
         Fields.writeEnum(out, policy, DivergencePolicy.values());
+        out.writeLong(restoredIndex);
         Fields.writeList(out, windows);
     }
 
@@ -29,6 +31,7 @@ record DigestReport(long process, long version, DivergencePolicy policy, List<Di
                 in.readLong(),
                 in.readLong(),
                 Fields.readEnum(in, DivergencePolicy.values()),
+                in.readLong(),
                 Fields.readList(in, DigestWindow::read));
     }
 }

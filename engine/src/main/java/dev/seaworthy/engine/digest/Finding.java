@@ -23,6 +23,30 @@ record Finding(long process, Divergence divergence) implements Encodable {
         return divergence.verdict() != Divergence.Verdict.NO_MAJORITY;
     }
 
+    /** Whether the member no longer counts towards a majority against others. */
+    boolean disqualifies() {
+        return halts() || hasMajority() && divergence.isOfState();
+    }
+
+    /**
+     * What remains while a later process runs; null if that has no digest of its state, and so could never refute it.
+     */
+    Finding afterRestart(boolean hasStateDigest) {
+        if (divergence.isOfState() && !hasStateDigest) {
+            return null;
+        }
+        return halts()
+                ? new Finding(
+                        process,
+                        new Divergence(
+                                divergence.member(),
+                                divergence.kind(),
+                                Divergence.Verdict.REPORTED,
+                                divergence.firstIndex(),
+                                divergence.lastIndex()))
+                : this;
+    }
+
     @Override
     public void writeTo(DataOutputStream out) throws IOException {
         out.writeLong(process);

@@ -19,6 +19,7 @@ final class ConditionTracker implements ReplicaExtension {
 
     private final ReplicaObserver observer;
     private ExtensionHost host;
+    private long leaderTerm;
     private long leaderCommit;
     private long steps;
 
@@ -40,8 +41,10 @@ final class ConditionTracker implements ReplicaExtension {
     /** To be called after the core has handled a message. The core's commitIndex stops at the end of its own log. */
     void onReceived(Message message) {
         if (message instanceof Message.AppendEntries append
-                && append.from().equals(host.core().leader())) {
-            leaderCommit = Math.max(leaderCommit, append.leaderCommit());
+                && append.term() == host.core().term()) {
+            // A forced recovery can undo what an earlier leader has committed.
+            leaderCommit = Math.max(append.term() > leaderTerm ? 0 : leaderCommit, append.leaderCommit());
+            leaderTerm = append.term();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.digest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.condition.Divergence.Kind;
@@ -23,6 +24,7 @@ class DigestJudgeTest {
     private DivergencePolicy policy = DivergencePolicy.HALT_ON_STATE;
     private long process = 1;
     private long version = 1;
+    private long restoredIndex;
     private long now;
 
     @Test
@@ -67,6 +69,41 @@ class DigestJudgeTest {
     }
 
     @Test
+    void copyOfOneSideCannotDecideADispute() {
+        states(10, RIGHT, RIGHT);
+        states(20, 7, RIGHT);
+        now += 3;
+        states(30, 7, RIGHT);
+        restoredIndex = 20;
+        report(3, 30, RIGHT, 7);
+
+        assertEquals(List.of(new Divergence(member(2), Kind.STATE, Verdict.NO_MAJORITY, 11, 20)), findings());
+    }
+
+    @Test
+    void memberWithAStateThatWasOnlyReportedCannotOutvoteAnother() {
+        policy = DivergencePolicy.REPORT;
+        report(1, 10, RIGHT, 7);
+        policy = DivergencePolicy.HALT_ON_STATE;
+        states(10, 7, RIGHT, RIGHT);
+        states(20, 7, RIGHT, 7);
+
+        assertFalse(verdicts().contains(Verdict.HALTED));
+    }
+
+    @Test
+    void memberThatRunsAgainIsNotCalledHalted() {
+        states(10, RIGHT, RIGHT, 7);
+        process = 2;
+        version = 2;
+        report(3, 10, RIGHT, 7);
+        assertEquals(List.of(Verdict.REPORTED), verdicts());
+
+        judge.add(member(3), new DigestReport(3, 0, policy, 0, List.of(new DigestWindow(1, 10, RIGHT, null))), now);
+        assertEquals(List.of(), findings());
+    }
+
+    @Test
     void statesOfDifferentVersionsAreNotCompared() {
         states(10, RIGHT, RIGHT);
         version = 2;
@@ -104,7 +141,7 @@ class DigestJudgeTest {
 
     private void report(int node, long index, int results, int state) {
         DigestWindow window = new DigestWindow(index - 9, index, results, new StateDigest(index, state));
-        judge.add(member(node), new DigestReport(process, version, policy, List.of(window)), now);
+        judge.add(member(node), new DigestReport(process, version, policy, restoredIndex, List.of(window)), now);
         judge.judge(members, now);
     }
 

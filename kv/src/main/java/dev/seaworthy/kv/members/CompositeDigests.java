@@ -4,10 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.session.StateDigest;
 
-/**
- * The digests of the store and the application. The member records are left out, because each member of a restored
- * cluster builds them from its own options.
- */
+/** The digests of the store and the application. Of the member records, only the results of commands are compared. */
 record CompositeDigests(CompositeStateMachine machine, DigestSource application) implements DigestSource {
     @Override
     public StateDigest state() {

@@ -32,7 +32,7 @@ public final class StallOracle {
         if (message instanceof Message.AppendEntries append
                 && append.term() >= core.term()
                 && append.to().equals(core.self())) {
-            leaderCommit = Math.max(leaderCommit, append.leaderCommit());
+            leaderCommit = append.leaderCommit();
         }
     }
 

@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -172,16 +173,21 @@ public final class SharedLog implements LogScheduler.Store {
     }
 
     private void markRecovering(ReplicaId id, SlotStore slots) {
-        long sequence;
+        HardStateRecord newest;
         try {
-            HardStateRecord newest =
-                    HardStateCopies.newest(slots.read(Slot.HARD_STATE_A), slots.read(Slot.HARD_STATE_B));
-            sequence = newest == null ? 1 : newest.sequence() + 1;
+            newest = HardStateCopies.newest(slots.read(Slot.HARD_STATE_A), slots.read(Slot.HARD_STATE_B));
         } catch (StoreException unreadable) {
-            // Both copies are replaced, so any number will do.
-            sequence = 1;
+            newest = null;
         }
-        HardState state = new HardState(journal.termBound(), id.member(), journal.epoch(), true);
+        // Both copies are replaced, so any number will do.
+        HardStateRecord old = Objects.requireNonNullElse(newest, new HardStateRecord(0, HardState.INITIAL));
+        long sequence = old.sequence() + 1;
+        HardState state = new HardState(
+                journal.termBound(),
+                id.member(),
+                journal.epoch(),
+                true,
+                old.state().diverged());
         for (Slot slot : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
             slots.write(slot, new HardStateRecord(sequence, state).encode());
             slots.sync(slot);

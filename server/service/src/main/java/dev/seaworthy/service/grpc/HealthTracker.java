@@ -25,12 +25,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the leader, the term and the disk for response headers and the health service, which reports SERVING while the
  * member knows a leader, is not stalled, and its disk works. Thread-safe.
  */
 public final class HealthTracker implements NodeListener {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthTracker.class);
+
     /** The names under which clients query health: the whole member, and the KV service, which all of them use. */
     private static final List<String> SERVICES =
             List.of(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, KVGrpc.SERVICE_NAME);
@@ -107,6 +111,9 @@ public final class HealthTracker implements NodeListener {
 
     /** The replica's thread has stopped running, so that it cannot report a stall itself, or it runs again. */
     public synchronized void onBlocked(boolean isBlocked) {
+        if (isBlocked && !blocked && halt == null) {
+            LOG.warn("the replica's thread is blocked, so calls that require a leader end: a thread dump shows where");
+        }
         blocked = isBlocked;
         publish();
     }

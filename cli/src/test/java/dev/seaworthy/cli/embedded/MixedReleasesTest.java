@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Upgrades processes of the built releases under load. {@code .ci/run upgrade} builds those. */
 @Tag("e2e")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RollingUpgradeTest {
+class MixedReleasesTest {
     private static final String RELEASES = System.getProperty("seaworthy.releases");
     private static final String CURRENT = "current";
     private static final Pattern ALARM =
