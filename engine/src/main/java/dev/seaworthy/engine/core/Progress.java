@@ -35,6 +35,8 @@ final class Progress {
     private long recoveryIndex;
     /** Messages with a higher read sequence have notified the member that it has recovered. */
     private long recoveryReadSequence = Long.MAX_VALUE;
+    /** Whether the newest round was answered by refusing an acknowledged entry, as after a rollback of the disk. */
+    private boolean mayBeRolledBack;
 
     private long catchUpIndex;
     private long catchUpSinceNanos;
@@ -124,7 +126,7 @@ final class Progress {
 
     /** Whether the member knows that it has recovered, if it ever had to. Until then it refuses every vote. */
     boolean mayVote() {
-        return incarnation == 0 || incarnation > 0 && readSequence > recoveryReadSequence;
+        return !mayBeRolledBack && (incarnation == 0 || incarnation > 0 && readSequence > recoveryReadSequence);
     }
 
     /** Whether the member may become a voter: its rounds are short (thesis §4.2.1), or it is as fast as the quorum. */
@@ -162,6 +164,13 @@ final class Progress {
     void recordRecoveryNotice(long lastReadSequence) {
         if (recovered() == incarnation) {
             recoveryReadSequence = Math.min(recoveryReadSequence, lastReadSequence);
+        }
+    }
+
+    /** To be called before {@link #onReply}. */
+    void checkForRollback(Message.AppendEntriesReply reply) {
+        if (reply.readSequence() > readSequence || reply.readSequence() == readSequence && reply.success()) {
+            mayBeRolledBack = !reply.success() && reply.index() <= matchIndex;
         }
     }
 

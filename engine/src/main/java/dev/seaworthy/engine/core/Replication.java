@@ -215,6 +215,7 @@ final class Replication {
             state.ignore(message, Reason.IMPOSSIBLE_INDEX);
             return;
         }
+        peer.checkForRollback(message);
         peer.onReply(state.nowNanos, message.readSequence(), leader.reads().leftNanos(message.readSequence()));
         if (message.success()) {
             peer.onMatched(message.index());

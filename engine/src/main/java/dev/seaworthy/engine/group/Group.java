@@ -270,10 +270,6 @@ final class Group implements Transport {
     @Override
     public void send(Member to, ByteBuffer[] frame) {
         turns.onFrameSent(frame);
-        if (ExtensionMessage.ACKNOWLEDGMENT_CHECK.isTypeOf(frame)) {
-            // The member has answered the roll call, but may lack entries. Only further heartbeats can show that.
-            runIf(liveness.wake());
-        }
         host.peers.send(to.nodeId(), new Bundle.Frame(groupId(), liveness.claim(), frame));
     }
 

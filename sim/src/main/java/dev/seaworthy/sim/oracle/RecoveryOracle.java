@@ -29,8 +29,8 @@ final class RecoveryOracle {
     private final boolean[] recovering;
     private final boolean[] rolledBack;
 
-    /** The newest incarnation whose recovery has ended. An older copy of the disk can make it end again. */
-    private final long[] recovered;
+    /** The newest incarnation before a rollback. A leader may have seen its recovery end on the newer disk. */
+    private final long[] rolledBackFrom;
     /**
      * Per leader, the term in which it was last elected, and the newest incarnation of each member it has heard of
      * since.
@@ -50,7 +50,7 @@ final class RecoveryOracle {
         hasLost = new boolean[nodes];
         recovering = new boolean[nodes];
         rolledBack = new boolean[nodes];
-        recovered = new long[nodes];
+        rolledBackFrom = new long[nodes];
         electedIn = new long[nodes];
         knownIncarnation = new long[nodes][Long.SIZE];
         newestThen = new int[nodes][Long.SIZE];
@@ -66,12 +66,14 @@ final class RecoveryOracle {
         hasLost[node] = false;
         recovering[node] = false;
         rolledBack[node] = false;
-        recovered[node] = 0;
+        rolledBackFrom[node] = 0;
     }
 
     /** Its disk goes back in time, which the machine can learn only from others. */
     void rolledBack(int node) {
         rolledBack[node] = true;
+        rolledBackFrom[node] =
+                Math.max(rolledBackFrom[node], ghost.hardState(node).incarnation());
     }
 
     boolean wasRolledBack(int node) {
@@ -159,8 +161,7 @@ final class RecoveryOracle {
         }
         if (recovering[node] && !state.recovering()) {
             recovering[node] = false;
-            if (!rolledBack[node] || state.incarnation() > recovered[node]) {
-                recovered[node] = state.incarnation();
+            if (!rolledBack[node] || state.incarnation() > rolledBackFrom[node]) {
                 checkRecovered(node, state);
                 losses.regained(node);
             }

@@ -51,6 +51,8 @@ public final class ProcessOracle {
 
     /** How many queries its database runs. Their calls may have ended. */
     private int databaseQueries;
+    /** Until when the query of a call that has ended may still take a place in the database's queue. */
+    private long abandonedQueryUntilNanos = -1;
 
     /** Until when a fault blocks a connection on which it has relayed a write. */
     private long relayBlockedUntilNanos = Long.MIN_VALUE;
@@ -121,12 +123,16 @@ public final class ProcessOracle {
         call.outcome = outcome;
         noteLimits();
         // A database's queue has a limit on the wait behind other queries, too.
-        boolean hasExpired =
-                cluster.now() - call.arrivedNanos > cluster.scenario().limits().electionTimeoutMaxNanos();
-        call.metLimit |= call.request() instanceof ApplicationRequest.Query
-                && outcome.cause() == Cause.TOO_MANY_REQUESTS
-                && databaseQueries > 0
-                && (hasExpired || !cluster.spec().hasAmpleCapacity());
+        if (call.request() instanceof ApplicationRequest.Query && cluster.spec().hasDurableApplication()) {
+            long waitMaxNanos = cluster.scenario().limits().electionTimeoutMaxNanos();
+            call.metLimit |= outcome.cause() == Cause.TOO_MANY_REQUESTS
+                    && (databaseQueries > 0 || call.arrivedNanos <= abandonedQueryUntilNanos)
+                    && (cluster.now() - call.arrivedNanos > waitMaxNanos
+                            || !cluster.spec().hasAmpleCapacity());
+            if (call.cancelled || outcome.cause() == Cause.TIMED_OUT) {
+                abandonedQueryUntilNanos = cluster.now() + waitMaxNanos;
+            }
+        }
         call.metFullDisk = cluster.diskFullNanos() >= call.arrivedNanos;
         call.metBlockedRelay = call.arrivedNanos <= relayBlockedUntilNanos && !call.onlyReads();
         oracles.shareLimits(call);
