@@ -85,6 +85,21 @@ class DamagedBlockTest {
     }
 
     @Test
+    void replacedCatalogKeepsItsIncarnation() {
+        SharedLog log = open(files.store());
+        log.openReplicas(0);
+        log.write(new ReplicaId(0, SELF), new StorageBatch(1, new HardState(2, SELF, 5, true), 0, null, List.of()));
+        log.commit();
+
+        new StoppedHost(open(files.store()), files.blobs())
+                .replaceCatalog(new GroupCatalog(changed -> {}), Configuration.ofVoters(List.of(SELF)));
+
+        HardState state = open(files.store()).openReplicas(0).get(0).restored().hardState();
+        assertEquals(5, state.incarnation());
+        assertFalse(state.recovering());
+    }
+
+    @Test
     void damageAmongObsoleteHeadersOfTheJournalCostsNothing() {
         failsScanFrom = key -> key[0] == 'J';
 

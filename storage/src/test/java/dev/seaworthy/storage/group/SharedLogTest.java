@@ -113,6 +113,17 @@ class SharedLogTest {
         assertEquals(state, reopen().get(1).restored().hardState());
     }
 
+    @Test
+    void lostCommitsDoNotBringADivergedReplicaBack() throws IOException {
+        log.write(replica(1), new StorageBatch(2, new HardState(2, OTHER, 0, false, true), 0, null, List.of()));
+        log.commit();
+        saveLogFiles();
+        log.write(replica(2), new StorageBatch(2, new HardState(3, OTHER, 0, false), 0, null, List.of()));
+        log.commit();
+        HardState state = reopenSavedLogFiles().get(1).restored().hardState();
+        assertTrue(state.recovering() && state.diverged(), state.toString());
+    }
+
     /** The terms include the bound itself, wherever the journal has put that. */
     @Test
     void lostCommitsNeverChangeTheVoteOfATerm() throws IOException {
