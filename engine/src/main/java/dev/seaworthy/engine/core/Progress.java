@@ -359,6 +359,7 @@ final class Progress {
         commitIndexSent = 0;
         recoveryIndex = 0;
         recoveryReadSequence = Long.MAX_VALUE;
+        mayBeRolledBack = false;
         if (!isLearner) {
             catchUpIndex = 0;
             caughtUp = false;
@@ -373,6 +374,7 @@ final class Progress {
                 .writeLong(matchIndex);
         out.writeBoolean(awaitsReply).writeLong(readSequence).writeLong(roundLeftNanos);
         out.writeLong(incarnation).writeLong(recoveryIndex).writeLong(recoveryReadSequence);
+        out.writeBoolean(mayBeRolledBack);
         out.writeLong(catchUpIndex)
                 .writeLong(catchUpSinceNanos)
                 .writeBoolean(caughtUp)
@@ -400,6 +402,7 @@ final class Progress {
         progress.incarnation = in.readLong();
         progress.recoveryIndex = in.readLong();
         progress.recoveryReadSequence = in.readLong();
+        progress.mayBeRolledBack = in.readBoolean();
         progress.catchUpIndex = in.readLong();
         progress.catchUpSinceNanos = in.readLong();
         progress.caughtUp = in.readBoolean();
