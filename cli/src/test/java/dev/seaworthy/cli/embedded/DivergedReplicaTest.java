@@ -65,6 +65,7 @@ class DivergedReplicaTest {
                     halt.evidence());
             assertEquals(2, propose(sound, "add"));
             assertEquals(1, metric(sound, "raft_divergences"));
+            assertEquals(1, metric(sound, "raft_divergence"));
             assertEquals(List.of(id), corruptMembers(sound));
             assertStatus(sound, 1, "member " + id + " has halted, because it differs from the majority");
 

@@ -83,6 +83,7 @@ class OpsTest {
                 [+]member ok
                 [+]leader ok
                 [+]disk ok
+                [+]progress ok
                 [+]linearizable_read ok
                 readyz check passed
                 """, get(survivor, "/readyz?verbose").body());
@@ -290,6 +291,8 @@ class OpsTest {
         assertEquals(Set.of(), silent, "told, and not on the page");
         named.removeAll(told);
         named.removeAll(names("`(\\w+)\\{(?:port, )?reason}`(?=[^|\\n]* \\|$)", page));
+        // It has one series for each differing replica. DivergedReplicaTest checks it.
+        named.remove("seaworthy_raft_divergence");
         assertEquals(Set.of(), named, "on the page, and not told");
     }
 
