@@ -244,7 +244,7 @@ public final class ScenarioGenerator {
             Coincidences.addLostFiles(randomFor(Dice.Part.LOST_FILES), plan);
             new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
             silent.draw(0, plan.voters(), plan.voters(), healNanos)
-                    .forEach(it -> plan.at(it.atNanos(), it.kind(), null, (int) it.node(), it.forNanos()));
+                    .forEach(it -> plan.at(it.atNanos(), it.kind(), null, it.node(), it.forNanos()));
         }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
