@@ -54,8 +54,8 @@ class GroupRunTest {
 
         assertEquals(List.of(), result.findings());
         assertEquals(List.of(), result.totals().probesNeverHit());
-        // There are 27 kinds of faults, and partitions are counted under two names.
-        assertEquals(Kind.values().length + 28, result.totals().faults().size());
+        // There are 29 kinds of faults, and partitions are counted under two names.
+        assertEquals(Kind.values().length + 30, result.totals().faults().size());
     }
 
     @Tag("slow")
