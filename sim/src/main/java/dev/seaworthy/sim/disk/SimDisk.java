@@ -27,7 +27,7 @@ public final class SimDisk {
 
     private final boolean defersSyncs;
     /** The real store that goes through the same events; null for none. */
-    private final BackingStore backingStore;
+    private BackingStore backingStore;
 
     private final TreeMap<byte[], byte[]> pairs = new TreeMap<>(new KeyOrder());
     private final EnumMap<Slot, byte[]> slots = new EnumMap<>(Slot.class);
@@ -244,9 +244,9 @@ public final class SimDisk {
         deferredChanges.changes().add(change);
     }
 
-    /** Whether its keys and slots are all that it holds: there is no real store behind it, and no damaged block. */
-    public boolean canBackUp() {
-        return backingStore == null && !files.hasDamagedBlock();
+    /** Goes on without the real store, which cannot go back in time. The power must be off. */
+    void detachBackingStore() {
+        backingStore = null;
     }
 
     /** Damages the disk by replacing the content of a slot. */

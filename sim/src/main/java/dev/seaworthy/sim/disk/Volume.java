@@ -54,6 +54,7 @@ public final class Volume {
         Stream.of(Slot.values()).forEach(slot -> slots.put(slot, keys.value(slot)));
         Runnable restoreBlobs = blobs.backUp();
         return () -> {
+            keys.detachBackingStore();
             slots.forEach(keys::overwrite);
             keys.pairs().clear();
             keys.pairs().putAll(pairs);

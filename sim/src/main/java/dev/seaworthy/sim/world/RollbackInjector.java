@@ -14,7 +14,7 @@ record RollbackInjector(World world, Cluster cluster, int id) {
     void begin(Fault fault) {
         Node node = cluster.node(id);
         Volume volume = world.machine(id).volume();
-        if (!node.isUp() || !volume.keys().canBackUp()) {
+        if (!node.isUp() || volume.keys().files().hasDamagedBlock()) {
             return;
         }
         node.crash();
@@ -35,7 +35,7 @@ record RollbackInjector(World world, Cluster cluster, int id) {
             return;
         }
         if (node.isUp()
-                && volume.keys().canBackUp()
+                && !volume.keys().files().hasDamagedBlock()
                 && !world.faults().isActive(FaultKind.LULL)
                 && cluster.toleratesLoss(FaultKind.ROLLBACK, id)) {
             world.faults().countFault(FaultKind.ROLLBACK);
