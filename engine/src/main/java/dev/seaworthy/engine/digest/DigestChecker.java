@@ -102,7 +102,7 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
      * Whether a server that has caught up may begin to serve, as far as {@link DigestOptions#verifiesAtStart} is
      * concerned. The first call begins the check. As in etcd, the server goes on if no majority can compare.
      */
-    public boolean passesInitialCheck() {
+    public boolean pollInitialCheck() {
         if (!options.verifiesAtStart()) {
             return true;
         }

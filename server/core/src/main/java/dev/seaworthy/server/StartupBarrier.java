@@ -43,7 +43,7 @@ final class StartupBarrier {
 
     /** Called when a linearizable read has succeeded. Runs the action when the initial check of the state has ended. */
     void pass(Runnable action) {
-        if (passed || digests.map(DigestChecker::passesInitialCheck).orElse(true)) {
+        if (passed || digests.map(DigestChecker::pollInitialCheck).orElse(true)) {
             pass();
             action.run();
         } else {
