@@ -31,8 +31,11 @@ final class DigestJudge {
         private final long version;
         private final DivergencePolicy policy;
 
-        /** The last index at which it has agreed with a majority. */
+        /** The last index at which it has agreed with a majority, and with another member. */
         private final Map<Kind, Long> agreed = new EnumMap<>(Kind.class);
+
+        /** The last index at which its state was that of a majority, which a sole voter is by itself. */
+        private long verifiedIndex;
 
         private long receivedIndex;
         private long restoredIndex;
@@ -161,7 +164,7 @@ final class DigestJudge {
                     .toList();
             if (isQuorum(agreeing.stream())) {
                 if (value.equals(sample.value(kind))) {
-                    onAgrees(sample, kind);
+                    onAgrees(sample, kind, agreeing.size() > 1);
                 } else if (isQuorum(agreeing.stream().filter(it -> it.restoredIndex < disputedSince(sample, kind)))) {
                     onDiffers(sample, kind, sample.from().policy.haltsOn(kind) ? Verdict.HALTED : Verdict.REPORTED);
                 }
@@ -198,10 +201,15 @@ final class DigestJudge {
         return finding != null && wanted.test(finding);
     }
 
-    private void onAgrees(Sample sample, Kind kind) {
+    private void onAgrees(Sample sample, Kind kind, boolean hasWitness) {
         Reporter from = sample.from();
         DigestWindow window = sample.window();
-        from.agreed.merge(kind, window.lastIndex(), Math::max);
+        if (hasWitness) {
+            from.agreed.merge(kind, window.lastIndex(), Math::max);
+        }
+        if (kind == Kind.STATE) {
+            from.verifiedIndex = Math.max(from.verifiedIndex, window.lastIndex());
+        }
         Finding known = findings.get(from.member);
         if (known == null
                 || known.divergence().kind() != kind
@@ -242,7 +250,6 @@ final class DigestJudge {
         List<Finding> all = List.copyOf(findings.values());
         return to == null
                 ? new DigestVerdict(++sequence, 0, 0, 0, all)
-                : new DigestVerdict(
-                        ++sequence, to.process, to.receivedIndex, to.agreed.getOrDefault(Kind.STATE, 0L), all);
+                : new DigestVerdict(++sequence, to.process, to.receivedIndex, to.verifiedIndex, all);
     }
 }

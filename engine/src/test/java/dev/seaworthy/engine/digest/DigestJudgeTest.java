@@ -36,6 +36,18 @@ class DigestJudgeTest {
         assertEquals(List.of(new Divergence(member(3), Kind.STATE, Verdict.HALTED, 11, 20)), findings());
     }
 
+    @Test
+    void soleVoterDoesNotVouchForItsOwnEntries() {
+        Configuration all = members;
+        members = Configuration.ofVoters(List.of(member(1)));
+        states(10, 7);
+        assertEquals(List.of(), findings());
+
+        members = all;
+        states(20, 7, RIGHT, RIGHT);
+        assertEquals(List.of(new Divergence(member(1), Kind.STATE, Verdict.HALTED, 1, 20)), findings());
+    }
+
     @ParameterizedTest
     @CsvSource({"REPORT, REPORTED", "HALT_ON_STATE, REPORTED", "HALT_ON_ANY, HALTED"})
     void resultsHaltOnlyAMemberThatOptsIn(DivergencePolicy chosen, Verdict verdict) {
