@@ -149,6 +149,10 @@ public final class HostCluster implements Cluster, ServedHosts {
 
     @Override
     public int target(Fault fault, int node) {
+        if (fault.kind() == FaultKind.DIVERGE && scenario.hosts().fragileHost() != 0) {
+            // A replica that halts is as good as lost, and placements survive the loss of only this host.
+            return scenario.hosts().fragileHost();
+        }
         return fault.group() == null
                 ? node
                 : target(node, fault.group(), world.draws(RandomStream.DAMAGE, fault.id(), 0)).id;
