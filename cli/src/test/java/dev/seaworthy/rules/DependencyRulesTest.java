@@ -1,6 +1,5 @@
 package dev.seaworthy.rules;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -190,16 +189,7 @@ class DependencyRulesTest {
 
     @Test
     void packagesHaveNoCycles() {
-        // Released classes keep their package, so two packages hold both facades and the types that their parts use.
-        slices().matching(Project.BASE + ".(**)")
-                .should()
-                .beFreeOfCycles()
-                .ignoreDependency(
-                        resideInAPackage(Project.BASE + ".storage"),
-                        resideInAPackage(Project.BASE + ".storage.[codec|leveldb|log|rotation|segment|snapshot]"))
-                .ignoreDependency(
-                        resideInAPackage(Project.BASE + ".kv"), resideInAPackage(Project.BASE + ".kv.[codec|mvcc|txn]"))
-                .check(Project.classes());
+        slices().assignedFrom(new LogicalPackages()).should().beFreeOfCycles().check(Project.classes());
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.seaworthy.kv;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.SortedTree;
 import dev.seaworthy.kv.KvReply.Reason;
-import dev.seaworthy.kv.codec.AuthCodec;
 import java.util.ArrayList;
 import java.util.List;
 

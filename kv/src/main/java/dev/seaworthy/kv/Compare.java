@@ -1,6 +1,5 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.mvcc.StoredPair;
 import java.util.Arrays;
 
 /**
@@ -62,7 +61,7 @@ public record Compare(KeyRange keys, Target target, Relation relation, long numb
     }
 
     /** Whether the condition holds for a key that is present. */
-    public boolean holds(StoredPair pair) {
+    public boolean holds(PairView pair) {
         return relation.holds(
                 switch (target) {
                     case VERSION -> Long.compare(pair.version(), number);

@@ -1,6 +1,5 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.mvcc.EventList;
 import java.util.List;
 
 /**
@@ -10,13 +9,18 @@ import java.util.List;
  * @param next the revision from which the following events are to be read
  */
 public record EventBatch(List<Event> events, long next) {
+    /** An immutable list that builds each event when it is read. */
+    public interface LazyEvents extends List<Event> {
+        List<Event> filter(boolean puts, boolean deletes);
+    }
+
     public EventBatch {
-        events = events instanceof EventList ? events : List.copyOf(events);
+        events = events instanceof LazyEvents ? events : List.copyOf(events);
     }
 
     /** Returns the events of the chosen kinds, in order. */
     public List<Event> filter(boolean puts, boolean deletes) {
-        return events instanceof EventList lazy
+        return events instanceof LazyEvents lazy
                 ? lazy.filter(puts, deletes)
                 : events.stream().filter(it -> it.isDelete() ? deletes : puts).toList();
     }

@@ -1,6 +1,5 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.mvcc.StoredPair;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -62,12 +61,12 @@ public record KeyRange(byte[] first, byte[] end) {
         return isSingle() ? Arrays.equals(first, key) : isOpen() || Arrays.compareUnsigned(key, end) < 0;
     }
 
-    public boolean contains(StoredPair pair) {
+    public boolean contains(PairView pair) {
         return pair.compareKey(first) >= 0 && endsAfter(pair);
     }
 
     /** Whether the pair's key is in the range or before it. */
-    public boolean endsAfter(StoredPair pair) {
+    public boolean endsAfter(PairView pair) {
         return isSingle() ? pair.compareKey(first) <= 0 : isOpen() || pair.compareKey(end) < 0;
     }
 

@@ -1,6 +1,5 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.codec.AuthCodec;
 import dev.seaworthy.kv.codec.ReplyCodec;
 import java.util.ArrayList;
 import java.util.List;

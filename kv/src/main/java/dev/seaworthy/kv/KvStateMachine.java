@@ -8,7 +8,6 @@ import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.engine.session.SnapshotOutput;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.kv.codec.AuthCodec;
 import dev.seaworthy.kv.mvcc.History;
 import dev.seaworthy.kv.mvcc.HistoryCodec;
 import dev.seaworthy.kv.mvcc.LeaseCodec;

@@ -7,7 +7,6 @@ import dev.seaworthy.kv.KvReply.CompactReply;
 import dev.seaworthy.kv.KvReply.LeaseReply;
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.KvReply.Refusal;
-import dev.seaworthy.kv.codec.AuthCodec;
 import dev.seaworthy.kv.mvcc.History;
 import dev.seaworthy.kv.mvcc.HistoryCodec;
 import dev.seaworthy.kv.mvcc.LeaseCodec;

@@ -2,7 +2,6 @@ package dev.seaworthy.kv;
 
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.Permission.Access;
-import dev.seaworthy.kv.mvcc.StoredPair;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.Arrays;
 import java.util.List;
@@ -79,11 +78,11 @@ record PermissionChecker(StoreView store, String user) {
 
     /** Whether the user could delete all keys of a lease. Otherwise others' keys could be made to end with it. */
     boolean writesAllOf(long lease) {
-        return writesAll(store.leaseState().pairsOf(lease));
+        return writesAll(store.pairsOfLease(lease));
     }
 
     /** A lease may have millions of keys, so whole ranges are checked, and halved only where that fails. */
-    private boolean writesAll(CountedTree.Slice<StoredPair> pairs) {
+    private boolean writesAll(CountedTree.Slice<? extends PairView> pairs) {
         if (pairs.size() <= 1) {
             return pairs.size() == 0
                     || canAccess(Access.WRITE, KeyRange.single(pairs.get(0).key()));

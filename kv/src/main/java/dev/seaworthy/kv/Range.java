@@ -1,7 +1,5 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.mvcc.StoredPair;
-
 /**
  * Reads a range of keys.
  *
@@ -63,7 +61,7 @@ public record Range(KeyRange keys, long revision, long limit, Form form, Filter 
         }
 
         /** Whether the pair is within the bounds. */
-        public boolean matches(StoredPair pair) {
+        public boolean matches(PairView pair) {
             return pair.modRevision() >= minMod
                     && (maxMod == 0 || pair.modRevision() <= maxMod)
                     && pair.createRevision() >= minCreate

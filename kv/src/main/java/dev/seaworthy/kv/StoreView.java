@@ -7,6 +7,7 @@ import dev.seaworthy.kv.mvcc.ChangeQueue;
 import dev.seaworthy.kv.mvcc.EventReader;
 import dev.seaworthy.kv.mvcc.HistoricalVersion;
 import dev.seaworthy.kv.mvcc.Iterators;
+import dev.seaworthy.kv.mvcc.LargeRevision;
 import dev.seaworthy.kv.mvcc.LeaseTable;
 import dev.seaworthy.kv.mvcc.LivePairs;
 import dev.seaworthy.kv.mvcc.RangeSelector;
@@ -375,5 +376,9 @@ public final class StoreView {
     /** Visits the pairs that were present at a revision, in order of keys. It must not be before {@link #compacted}. */
     public void visit(KeyRange keys, long at, Consumer<KeyValue> visitor) {
         versions.pairs(keys, at).forEachRemaining(pair -> visitor.accept(pair.pair()));
+    }
+
+    CountedTree.Slice<? extends PairView> pairsOfLease(long lease) {
+        return leaseState().pairsOf(lease);
     }
 }

@@ -1,9 +1,9 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.storage.DiskFullException;
-import dev.seaworthy.storage.OwnerMarkers;
-import dev.seaworthy.storage.RuntimeMarker;
-import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.storage.directory.OwnerMarkers;
+import dev.seaworthy.storage.directory.RuntimeMarker;
+import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.nio.file.Path;
 import java.util.function.Consumer;

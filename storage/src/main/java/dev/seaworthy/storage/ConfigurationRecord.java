@@ -2,8 +2,8 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.entry.ConfigurationCodec;
-import dev.seaworthy.storage.codec.CorruptionErrors;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.RecordChecksum;
 
 /**
  * The record of the configuration that the store was initialized with, written once; {@link Configuration#NONE} for a

@@ -3,10 +3,17 @@ package dev.seaworthy.storage;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.InitialMembersDigest;
+import dev.seaworthy.storage.directory.CustomLogFolder;
+import dev.seaworthy.storage.directory.DirectoryInitializer;
+import dev.seaworthy.storage.directory.FormationDirectory;
+import dev.seaworthy.storage.directory.FoundersFile;
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.LogFolder;
+import dev.seaworthy.storage.directory.LogLocation;
+import dev.seaworthy.storage.directory.RuntimeMarker;
+import dev.seaworthy.storage.files.Layout;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Everything that one member stores on disk, in one directory with an exclusive lock:
@@ -40,16 +45,6 @@ import java.util.stream.Stream;
  * <p>Not thread safe; {@link #log} and {@link #snapshots} have thread rules of their own.
  */
 public final class DataDirectory implements AutoCloseable {
-    static final String IDENTITY = "identity";
-    static final String INITIALISING = "initialising";
-    static final String LOG = "log";
-    static final String SNAPSHOTS = "snapshots";
-    static final String NATIVE = "native";
-
-    /** What to do if there is no data: initialize it, but never for a member that has already run. */
-    private static final String ADVICE = ". Is the path right, and its disk mounted? For a member that has never run,"
-            + " make its data once: `seaworthy init`, or RaftNode.format in a program. If this member has run, its data"
-            + " is lost: do not make it anew, but let another member with a new disk id replace it";
 
     private final Path path;
     private final StoreIdentity identity;
@@ -91,24 +86,11 @@ public final class DataDirectory implements AutoCloseable {
     /** The same, with the log in this kind of store instead of LevelDB. */
     public static void init(Path path, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) {
         Objects.requireNonNull(logStore, "logStore");
-        requireAmong(path, identity, configuration);
+        IdentityFile.requireAmong(path, identity, configuration);
         DirectoryInitializer.init(
                 new LogFolder(path, logStore),
-                identity.encode(logStore),
+                IdentityFile.encode(identity, logStore),
                 (store, slots) -> DurableLogStore.init(store, slots, configuration));
-    }
-
-    /** Refuses an initial configuration without this member, which would wait forever to be contacted. */
-    static void requireAmong(Path path, StoreIdentity identity, Configuration configuration) {
-        if (!configuration.equals(Configuration.NONE) && !configuration.contains(identity.member())) {
-            String members = configuration.members().stream()
-                    .map(it -> "node " + it.nodeId() + " on disk " + it.diskId())
-                    .collect(Collectors.joining(", "));
-            throw new StoreException("no data directory is made at " + path + " because " + identity.describe()
-                    + " is not among the members the cluster begins with, which are " + members
-                    + ": give every one of them the same list, with itself in it, or Configuration.NONE to a node that"
-                    + " is to join a running cluster");
-        }
     }
 
     /**
@@ -193,7 +175,7 @@ public final class DataDirectory implements AutoCloseable {
             Optional<LogStoreProvider> custom) {
         Path path = lock.directory();
         requireIdentity(path, expected);
-        SnapshotArchive view = new SnapshotArchive(FileBlobStore.view(path.resolve(SNAPSHOTS)));
+        SnapshotArchive view = new SnapshotArchive(FileBlobStore.view(path.resolve(Layout.SNAPSHOTS)));
         CompletableFuture<SnapshotMeta> verified = CompletableFuture.supplyAsync(view::verifyNewest, background)
                 // If the snapshot is needed, opening it reports the failure.
                 .exceptionally(failure -> null);
@@ -215,15 +197,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void requireIdentity(Path path, StoreIdentity expected) {
-        requireIdentity(path, identityOf(path), expected);
-    }
-
-    static void requireIdentity(Path path, StoreIdentity identity, StoreIdentity expected) {
-        if (!identity.equals(expected)) {
-            throw new StoreException("the data directory " + path + " belongs to " + identity.describe()
-                    + ", and not to " + expected.describe() + ": correct the configuration, or name another directory");
-        }
-        OwnerMarkers.require(path);
+        IdentityFile.requireSame(path, identityOf(path), expected);
     }
 
     /** Takes ownership of the lock. */
@@ -235,7 +209,7 @@ public final class DataDirectory implements AutoCloseable {
             long loadedBytesMax) {
         Path path = lock.directory();
         try {
-            Files.deleteIfExists(path.resolve(INITIALISING));
+            Files.deleteIfExists(path.resolve(Layout.INITIALISING));
             FormationDirectory.deleteState(path);
             // Read under the lock, because a migration may just have ended.
             LogLocation folder = location.get();
@@ -255,7 +229,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static SnapshotArchive openSnapshots(Path path, DurableLogStore log) {
         try {
-            SnapshotArchive snapshots = new SnapshotArchive(FileBlobStore.open(path.resolve(SNAPSHOTS)));
+            SnapshotArchive snapshots = new SnapshotArchive(FileBlobStore.open(path.resolve(Layout.SNAPSHOTS)));
             snapshots.keepSnapshotOf(log.restored());
             return snapshots;
         } catch (RuntimeException | Error e) {
@@ -271,7 +245,7 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StoreException if it is not a data directory or was not completely initialized
      */
     public static StoreIdentity identityOf(Path path) {
-        return StoreIdentity.decode(readIdentity(path));
+        return IdentityFile.decode(IdentityFile.read(path));
     }
 
     /**
@@ -279,7 +253,7 @@ public final class DataDirectory implements AutoCloseable {
      * {@link StoreException} for a custom store.
      */
     public static LogStoreKind logStoreOf(Path path) {
-        return StoreIdentity.logStoreOf(readIdentity(path));
+        return IdentityFile.logStoreOf(IdentityFile.read(path));
     }
 
     /**
@@ -287,69 +261,7 @@ public final class DataDirectory implements AutoCloseable {
      * replaces. Throws what {@link #identityOf} does.
      */
     public static boolean hasUnpackedLog(Path path) {
-        return StoreIdentity.isUnpacked(readIdentity(path));
-    }
-
-    static Optional<String> customLogStoreOf(Path path) {
-        return StoreIdentity.customLogStoreOf(readIdentity(path));
-    }
-
-    static byte[] readIdentity(Path path) {
-        if (DataReplacement.isUnderWay(path)) {
-            throw new StoreException("the data directory " + path
-                    + " is being replaced, and that was interrupted: repeat `seaworthy recover` to complete it");
-        }
-        if (!Files.isDirectory(path) && !isHidden(path)) {
-            throw new StoreException(path + " is no data directory: there is no such directory" + ADVICE);
-        }
-        try {
-            return Files.readAllBytes(path.resolve(IDENTITY));
-        } catch (NoSuchFileException e) {
-            if (Files.exists(path.resolve(FormationDirectory.RESTORED))) {
-                throw new StoreException(
-                        path + " holds a backup, from which only nodes with --initial-cluster form a cluster. For nodes"
-                                + " with --peers, restore it with `seaworthy snapshot restore --dir --peers --clients`",
-                        e);
-            }
-            if (Files.exists(path.resolve(FormationDirectory.FOLDER))) {
-                throw new StoreException(
-                        "the cluster of the data directory " + path
-                                + " has not formed yet: start the node with --initial-cluster, as before",
-                        e);
-            }
-            if (Files.exists(path.resolve(INITIALISING))) {
-                throw new StoreException(
-                        "the data directory " + path
-                                + " was not initialised to its end, and no member has run on it: initialise it again",
-                        e);
-            }
-            if (Stream.of(LogStoreKind.values()).anyMatch(kind -> Files.exists(kind.in(path)))
-                    || Files.exists(path.resolve(Slot.HARD_STATE_A.fileName()))) {
-                throw new AmnesiaException("the file 'identity' is missing from the data directory " + path);
-            }
-            String what = isEmpty(path) ? "it is empty" : "it has no file 'identity'";
-            throw new StoreException(path + " is no data directory: " + what + ADVICE, e);
-        } catch (AccessDeniedException e) {
-            throw new StoreException(
-                    "the account " + System.getProperty("user.name") + " may not read the data directory " + path
-                            + ": use the one that owns it, or give it to this one with `chown -R`",
-                    e);
-        } catch (IOException e) {
-            throw new StoreException("the file 'identity' in " + path + " could not be read", e);
-        }
-    }
-
-    /** Whether it is unknown what is there, because a directory above may not be read. */
-    private static boolean isHidden(Path path) {
-        return !Files.exists(path) && !Files.notExists(path);
-    }
-
-    private static boolean isEmpty(Path path) {
-        try {
-            return Directories.isEmpty(path);
-        } catch (IOException unreadable) {
-            return false;
-        }
+        return IdentityFile.isUnpacked(IdentityFile.read(path));
     }
 
     static DurableLogStore openLog(

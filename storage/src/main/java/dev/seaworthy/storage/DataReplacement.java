@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public final class DataReplacement {
     private static final String KEPT = "before-recovery";
     private static final String MADE = "recovered";
     /** The name of the old identity while other old files have yet to be moved. */
-    private static final String MOVING = DataDirectory.IDENTITY + ".moving";
+    private static final String MOVING = Layout.IDENTITY + ".moving";
 
     /** Moves a file or directory durably. */
     interface Mover {
@@ -62,7 +63,7 @@ public final class DataReplacement {
     }
 
     /** Whether the replacement of a data directory has begun and was interrupted. */
-    static boolean isUnderWay(Path data) {
+    public static boolean isUnderWay(Path data) {
         return beside(data, Directories::rename).isUnderWay()
                 || inside(data, Directories::rename).isUnderWay();
     }
@@ -119,9 +120,9 @@ public final class DataReplacement {
 
     /** Whether a replacement has begun and was interrupted. */
     public boolean isUnderWay() {
-        return !has(data, DataDirectory.IDENTITY)
-                && has(made, DataDirectory.IDENTITY)
-                && (has(kept, DataDirectory.IDENTITY) || has(kept, MOVING));
+        return !has(data, Layout.IDENTITY)
+                && has(made, Layout.IDENTITY)
+                && (has(kept, Layout.IDENTITY) || has(kept, MOVING));
     }
 
     private static boolean has(Path directory, String name) {
@@ -146,14 +147,14 @@ public final class DataReplacement {
     }
 
     private void moveOut() throws IOException {
-        if (has(data, DataDirectory.IDENTITY)) {
+        if (has(data, Layout.IDENTITY)) {
             Directories.create(kept);
             Directories.keepPrivate(kept);
-            mover.rename(data.resolve(DataDirectory.IDENTITY), kept.resolve(MOVING));
+            mover.rename(data.resolve(Layout.IDENTITY), kept.resolve(MOVING));
         }
-        if (!has(kept, DataDirectory.IDENTITY)) {
+        if (!has(kept, Layout.IDENTITY)) {
             moveAll(data, kept);
-            mover.rename(kept.resolve(MOVING), kept.resolve(DataDirectory.IDENTITY));
+            mover.rename(kept.resolve(MOVING), kept.resolve(Layout.IDENTITY));
         }
     }
 
@@ -162,7 +163,7 @@ public final class DataReplacement {
         // Releases before this one moved the directory as a whole.
         Directories.create(data);
         moveAll(made, data);
-        mover.rename(made.resolve(DataDirectory.IDENTITY), data.resolve(DataDirectory.IDENTITY));
+        mover.rename(made.resolve(Layout.IDENTITY), data.resolve(Layout.IDENTITY));
         Directories.delete(made);
     }
 
@@ -170,7 +171,7 @@ public final class DataReplacement {
         List<Path> files;
         try (Stream<Path> all = Files.list(from)) {
             files = all.filter(it -> !it.equals(kept) && !it.equals(made))
-                    .filter(it -> !it.endsWith(DataDirectory.IDENTITY))
+                    .filter(it -> !it.endsWith(Layout.IDENTITY))
                     // Root's own, on a file system of its own.
                     .filter(it -> !it.endsWith("lost+found"))
                     .sorted()

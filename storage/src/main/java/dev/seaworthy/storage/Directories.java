@@ -134,7 +134,7 @@ public final class Directories {
     }
 
     /** The files and directories of a tree that are wanted, parents first. */
-    static List<Path> files(Path root, Predicate<Path> wanted) throws IOException {
+    public static List<Path> files(Path root, Predicate<Path> wanted) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(wanted).sorted().toList();
         }

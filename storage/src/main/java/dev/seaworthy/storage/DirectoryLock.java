@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * of the supported API. Thread-safe.
  */
 public final class DirectoryLock implements AutoCloseable {
-    static final String FILE = "lock";
+    public static final String FILE = "lock";
 
     /**
      * The directories that this process has locked. Operating system locks belong to the process, and closing any
@@ -53,7 +53,7 @@ public final class DirectoryLock implements AutoCloseable {
      *
      * @throws DirectoryInUseException if it is already held, in this process or another
      */
-    static DirectoryLock acquireIfExists(Path directory) {
+    public static DirectoryLock acquireIfExists(Path directory) {
         return Files.exists(directory.resolve(FILE)) ? acquire(directory, StandardOpenOption.WRITE) : null;
     }
 

@@ -5,13 +5,13 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
-import dev.seaworthy.storage.codec.CorruptionErrors;
 import dev.seaworthy.storage.log.BatchContract;
-import dev.seaworthy.storage.log.BatchHeader;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
 import dev.seaworthy.storage.log.LogWriter;
 import dev.seaworthy.storage.log.StoredTerms;
+import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.CorruptionErrors;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.storage.codec.BigEndian;
-import dev.seaworthy.storage.codec.CorruptionErrors;
-import dev.seaworthy.storage.codec.RecordChecksum;
-import dev.seaworthy.storage.log.LogChain;
+import dev.seaworthy.storage.records.BigEndian;
+import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.LogChain;
+import dev.seaworthy.storage.records.RecordChecksum;
 
 /**
  * The stored form of a log entry. Big-endian:

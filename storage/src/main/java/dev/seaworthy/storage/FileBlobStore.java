@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.SetAside;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -87,7 +89,7 @@ public final class FileBlobStore implements BlobStore {
     }
 
     /** Opens an existing directory for reading only: deletes no drafts and syncs nothing. */
-    static FileBlobStore view(Path directory) {
+    public static FileBlobStore view(Path directory) {
         return new FileBlobStore(directory);
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
  */
 @Deprecated(since = "0.3.0")
 public record FileOwner(UserPrincipal user, GroupPrincipal group) {
-    private static final String LOST_AND_FOUND = "lost+found";
 
     /** The owner of a file or directory. */
     public static FileOwner of(Path file) throws IOException {
@@ -55,7 +55,7 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
         if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
             List<Path> children;
             try (Stream<Path> all = Files.list(root)) {
-                children = all.filter(it -> !it.endsWith(LOST_AND_FOUND)).toList();
+                children = all.filter(it -> !it.endsWith(Layout.LOST_AND_FOUND)).toList();
             }
             for (Path child : children) {
                 give(child);
@@ -66,7 +66,7 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
     /** The account of the node of a data directory. A mounted volume belongs to root, and is writable by a group. */
     public static FileOwner ofNode(Path data) throws IOException {
         FileOwner ofDirectory = of(data);
-        Path identity = data.resolve(DataDirectory.IDENTITY);
+        Path identity = data.resolve(Layout.IDENTITY);
         return ofDirectory.isRoot() && Files.exists(identity) ? of(identity) : ofDirectory;
     }
 
@@ -77,7 +77,7 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
     /** Like {@link #give}, without the directory itself. Root needs nothing. */
     public void giveContentOf(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(it -> !isRoot() && !it.endsWith(LOST_AND_FOUND))
+            for (Path file : files.filter(it -> !isRoot() && !it.endsWith(Layout.LOST_AND_FOUND))
                     .toList()) {
                 give(file);
             }

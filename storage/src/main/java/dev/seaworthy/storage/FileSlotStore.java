@@ -1,7 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.RandomFile;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,7 @@ import java.util.Map;
 @Deprecated(since = "0.3.0")
 public final class FileSlotStore implements SlotStore {
     private final Path directory;
-    /** Reads do not use the files' channels, which fail if the thread is interrupted: that would look like damage. */
-    private final Map<Slot, RandomAccessFile> files = new EnumMap<>(Slot.class);
+    private final Map<Slot, RandomFile> files = new EnumMap<>(Slot.class);
     /** Why all operations are refused; null while the store is usable. */
     private volatile String refusal;
 
@@ -77,23 +76,16 @@ public final class FileSlotStore implements SlotStore {
     }
 
     private void open(Slot slot) throws IOException {
-        files.put(slot, new RandomAccessFile(directory.resolve(slot.fileName()).toFile(), "rw"));
+        files.put(slot, RandomFile.forWriting(directory.resolve(slot.fileName())));
     }
 
     @Override
     public byte[] read(Slot slot) {
         requireUsable();
         byte[] content = new byte[SLOT_BYTES];
-        RandomAccessFile file = files.get(slot);
         try {
-            file.seek(0);
-            int at = 0;
-            int read;
-            do {
-                read = file.read(content, at, SLOT_BYTES - at);
-                at += Math.max(0, read);
-            } while (read > 0);
             // Missing bytes at the end count as zeros.
+            files.get(slot).read(0, content, 0, SLOT_BYTES);
             return content;
         } catch (IOException e) {
             throw new StoreException(directory.resolve(slot.fileName()) + " could not be read", e);
@@ -109,7 +101,7 @@ public final class FileSlotStore implements SlotStore {
         ByteBuffer rest = ByteBuffer.wrap(content);
         try {
             while (rest.hasRemaining()) {
-                files.get(slot).getChannel().write(rest, rest.position());
+                files.get(slot).channel().write(rest, rest.position());
             }
         } catch (IOException e) {
             throw failed(slot, "written", e);
@@ -121,7 +113,7 @@ public final class FileSlotStore implements SlotStore {
         requireUsable();
         try {
             // The size never changes. Without the file's timestamps, one flush of the disk is enough.
-            files.get(slot).getChannel().force(false);
+            files.get(slot).channel().force(false);
         } catch (IOException e) {
             throw failed(slot, "synced", e);
         }
@@ -130,7 +122,7 @@ public final class FileSlotStore implements SlotStore {
     @Override
     public void close() {
         refusal = "the slots in " + directory + " are closed";
-        for (RandomAccessFile file : files.values()) {
+        for (RandomFile file : files.values()) {
             try {
                 file.close();
             } catch (IOException e) {

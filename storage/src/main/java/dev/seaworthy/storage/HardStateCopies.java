@@ -1,7 +1,7 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.HardState;
-import dev.seaworthy.storage.codec.SlotRecord;
+import dev.seaworthy.storage.records.SlotRecord;
 
 /**
  * The hard state in two copies. Saving overwrites and syncs one copy after the other, and nothing relies on the new

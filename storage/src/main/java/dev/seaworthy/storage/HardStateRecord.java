@@ -2,9 +2,9 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.storage.codec.BigEndian;
-import dev.seaworthy.storage.codec.RecordChecksum;
-import dev.seaworthy.storage.codec.SlotRecord;
+import dev.seaworthy.storage.records.BigEndian;
+import dev.seaworthy.storage.records.RecordChecksum;
+import dev.seaworthy.storage.records.SlotRecord;
 
 /**
  * One copy of the hard state. Big-endian:

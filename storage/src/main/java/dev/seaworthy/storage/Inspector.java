@@ -7,32 +7,26 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Restored;
-import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
-import dev.seaworthy.storage.leveldb.NativeLibrary;
-import dev.seaworthy.storage.leveldb.TempDirectories;
+import dev.seaworthy.storage.directory.LogCopy;
+import dev.seaworthy.storage.directory.LogFolder;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
 import dev.seaworthy.storage.rotation.RotatingStore;
 import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import dev.seaworthy.storage.snapshot.SnapshotReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Inspects a data directory that is not in use, without changing it. Opening a store writes to it, so the inspector
  * opens a copy of the log in a temporary directory, which needs twice as much space as the log does. Stateless.
  */
 public final class Inspector {
-    /** Small buffers, because the copy is never written to, and the disk may be full. */
-    private static final LevelDbOptions OPTIONS = new LevelDbOptions(1 << 20, LevelDbOptions.DEFAULT.blockBytes(), 0);
-
-    private static final SegmentOptions SEGMENTS = new SegmentOptions(SegmentOptions.DEFAULT.segmentBytes(), 0, 0);
 
     private Inspector() {}
 
@@ -55,7 +49,7 @@ public final class Inspector {
     }
 
     /** Visits the sound entries in the log's store. The caller may hold the directory's lock. */
-    static void visitEntries(Path directory, Consumer<LogEntry> visitor) {
+    public static void visitEntries(Path directory, Consumer<LogEntry> visitor) {
         inspectCopyOf(
                 directory,
                 List.of(),
@@ -88,87 +82,15 @@ public final class Inspector {
     private static Inspection inspectCopyOf(
             Path directory, List<Inspection.Snapshot> snapshots, boolean contents, Consumer<OrderedStore> reader) {
         Found found = new Found(directory, DataDirectory.identityOf(directory), snapshots, contents);
-        return withCopy(LogFolder.existing(directory), copy -> found.inspectCopy(copy, reader));
-    }
-
-    static <T> T withCopy(LogFolder log, Function<LogFolder, T> reader) {
-        Path directory = log.data();
-        OwnerMarkers.require(directory);
-        LogStoreKind kind = log.kind();
-        Path copy = null;
-        try {
-            copy = TempDirectories.create(FreeSpaceGuard.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
-            copy(directory, copy, kind);
-            return reader.apply(new LogFolder(copy, kind, log.format(), OPTIONS, SEGMENTS));
-        } catch (IOException e) {
-            throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
-        } finally {
-            clear(copy);
-        }
-    }
-
-    static boolean hasSpaceForCopy(LogFolder log) {
-        try {
-            return TempDirectories.haveSpace(FreeSpaceGuard.forCopy(copiedBytes(log.path()), OPTIONS), log.data());
-        } catch (IOException e) {
-            throw new StoreException("the size of " + log.path() + " could not be determined", e);
-        }
-    }
-
-    static LogFolder.OpenedStore openCopy(LogFolder copy, SlotStore slots, Path original) {
-        if (!Files.exists(copy.path())) {
-            throw new AmnesiaException("the directory '" + copy.path().getFileName() + "' is missing");
-        }
-        if (copy.kind() == LogStoreKind.LEVELDB) {
-            NativeLibrary.ensureUnpacked(
-                    copy.data().resolve(DataDirectory.NATIVE), original.resolve(DataDirectory.NATIVE));
-        }
-        return copy.open(slots);
-    }
-
-    private static long copiedBytes(Path log) throws IOException {
-        long bytes = 0;
-        if (Files.exists(log)) {
-            for (Path file : Directories.files(log.toRealPath(), Inspector::isCopied)) {
-                bytes += Files.size(file);
-            }
-        }
-        return bytes;
-    }
-
-    private static boolean isCopied(Path file) {
-        return !LevelDbHardLinks.isRedundant(file);
-    }
-
-    private static void copy(Path directory, Path copy, LogStoreKind kind) throws IOException {
-        for (Slot slot : Slot.values()) {
-            Path file = directory.resolve(slot.fileName());
-            if (Files.exists(file)) {
-                Files.copy(file, copy.resolve(slot.fileName()));
-            }
-        }
-        if (Files.exists(kind.in(directory))) {
-            // The folder may be a link to another disk.
-            Directories.copy(kind.in(directory).toRealPath(), kind.in(copy), Inspector::isCopied);
-        }
-    }
-
-    private static void clear(Path copy) {
-        if (copy != null) {
-            try {
-                Directories.delete(copy);
-            } catch (IOException e) {
-                throw new StoreException("the temporary copy " + copy + " could not be removed: remove it", e);
-            }
-        }
+        return LogCopy.withCopy(LogFolder.existing(directory), copy -> found.inspectCopy(copy, reader));
     }
 
     private static List<Inspection.Snapshot> snapshots(Path directory, boolean contents) {
         List<Inspection.Snapshot> snapshots = new ArrayList<>();
-        if (!Files.isDirectory(directory.resolve(DataDirectory.SNAPSHOTS))) {
+        if (!Files.isDirectory(directory.resolve(Layout.SNAPSHOTS))) {
             return snapshots;
         }
-        try (BlobStore blobs = FileBlobStore.view(directory.resolve(DataDirectory.SNAPSHOTS))) {
+        try (BlobStore blobs = FileBlobStore.view(directory.resolve(Layout.SNAPSHOTS))) {
             for (String name : blobs.names()) {
                 if (SnapshotFormat.isName(name)) {
                     snapshots.add(snapshot(blobs, name, contents));
@@ -259,7 +181,7 @@ public final class Inspector {
             hardState = HardStateCopies.read(slots).state();
             DurabilityMarks marks = DurabilityMarks.read(slots, MarkSync.LATER);
             acknowledged = marks.newest() == null ? 0 : marks.newest().sequence();
-            LogFolder.OpenedStore files = openCopy(copy, slots, original);
+            LogFolder.OpenedStore files = LogCopy.openCopy(copy, slots, original);
             try (OrderedStore store = files.store()) {
                 LogScan scan = LogScan.of(store, hardState, marks, 0);
                 log = summarize(scan.restored(hardState));

@@ -1,7 +1,7 @@
 package dev.seaworthy.storage;
 
-import dev.seaworthy.storage.codec.BigEndian;
-import dev.seaworthy.storage.log.BatchHeader;
+import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.BigEndian;
 import java.util.Arrays;
 import java.util.HexFormat;
 

@@ -1,8 +1,8 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.log.FileLossVerdicts;
-import dev.seaworthy.storage.rotation.LevelDbSequence;
 import java.nio.file.Path;
 
 /**
@@ -39,7 +39,7 @@ public record LevelDbLogFiles(LevelDbStore store, Verdict verdict) {
 
     private static LevelDbLogFiles openCutting(
             Path directory, DamagedStoreException damage, SlotStore slots, LevelDbOptions options) {
-        String what = "LevelDB's file " + (LevelDbSequence.isSubfolder(directory) ? directory.getFileName() + "/" : "")
+        String what = "LevelDB's file " + (Layout.isDatabase(directory) ? directory.getFileName() + "/" : "")
                 + damage.file().getFileName() + " "
                 + (damage.offset() == DamagedStoreException.WHOLE_FILE ? "" : "at byte " + damage.offset() + ": ")
                 + damage.reason();

@@ -1,18 +1,18 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.leveldb.LevelDbFirstUse;
 import dev.seaworthy.storage.leveldb.LevelDbGuard;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
 import dev.seaworthy.storage.leveldb.LevelDbLock;
+import dev.seaworthy.storage.leveldb.LevelDbOpener;
 import dev.seaworthy.storage.leveldb.LevelDbPageCache;
 import dev.seaworthy.storage.leveldb.LevelDbReclaimer;
 import dev.seaworthy.storage.leveldb.LevelDbScan;
 import dev.seaworthy.storage.leveldb.LevelDbTruncator;
-import dev.seaworthy.storage.leveldb.NativeLibrary;
-import dev.seaworthy.storage.platform.LevelDbPaths;
 import dev.seaworthy.storage.platform.OperatingSystem;
-import java.io.File;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +23,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
-import org.iq80.leveldb.Options;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteOptions;
 
@@ -234,7 +232,7 @@ public final class LevelDbStore implements OrderedStore {
     private static Opened openGuarded(Path directory, LevelDbOptions options, int logs, boolean create) {
         DB db = null;
         try {
-            db = database(directory, options, create);
+            db = LevelDbOpener.open(directory, options, create);
             return new Opened(directory, options, db, new LevelDbGuard(directory, options, logs));
         } catch (IOException e) {
             undo(directory, db);
@@ -275,49 +273,6 @@ public final class LevelDbStore implements OrderedStore {
         }
     }
 
-    private static DB database(Path directory, LevelDbOptions options, boolean create) {
-        File path;
-        try {
-            path = LevelDbPaths.of(directory);
-        } catch (IOException e) {
-            throw new StoreException(directory + " cannot be used: " + e.getMessage() + ". Name another directory, or "
-                    + NativeLibrary.USE_SEGMENTS);
-        }
-        NativeLibrary.ensureUnpacked(directory.toAbsolutePath().resolveSibling("native"));
-        try {
-            // Options.verifyChecksums never reaches the native side; only that of ReadOptions does.
-            return LevelDbFirstUse.open(
-                    path,
-                    new Options()
-                            .createIfMissing(create)
-                            .errorIfExists(create)
-                            .paranoidChecks(true)
-                            .compressionType(CompressionType.NONE)
-                            .writeBufferSize(options.writeBufferBytes())
-                            .blockSize(options.blockBytes()));
-        } catch (LinkageError e) {
-            throw NativeLibrary.loadFailure(e);
-        } catch (IOException | RuntimeException e) {
-            String reason = String.valueOf(e.getMessage());
-            if (reason.contains("IO error: lock ")) {
-                throw LevelDbLock.inUse(directory, reason);
-            }
-            throw failure("could not be opened", directory, e);
-        }
-    }
-
-    /** Reports damage if LevelDB does, otherwise a failure of the disk or of the system. */
-    private static StoreException failure(String what, Path directory, Exception e) {
-        String reason = String.valueOf(e.getMessage());
-        // Match LevelDB's own prefix: the rest of the message may name files, and directories can have any name.
-        if (reason.contains("Corruption: ")) {
-            return new DamagedStoreException(
-                    directory, DamagedStoreException.WHOLE_FILE, "holds a store that " + what + " (" + reason + ")", e);
-        }
-        return new StoreException(
-                "the store in " + directory + " " + what + " (" + reason + "): " + OsErrorAdvice.remedy(reason), e);
-    }
-
     /** What was cut from the end of the log when the store was opened; null if nothing was. */
     public TornTail tornTail() {
         return tornTail;
@@ -331,7 +286,10 @@ public final class LevelDbStore implements OrderedStore {
         guard.beforeWrite(bytes);
         space.require(bytes);
         // Keys and values are copied through native memory. A pool costs a quarter less than separate allocations.
-        JniDBFactory.pushMemoryPool(POOL_BYTES);
+        boolean isNative = LevelDbFirstUse.isNative(db);
+        if (isNative) {
+            JniDBFactory.pushMemoryPool(POOL_BYTES);
+        }
         try (org.iq80.leveldb.WriteBatch changes = db.createWriteBatch()) {
             for (WriteBatch.Change change : batch.changes()) {
                 if (change.value() == null) {
@@ -352,7 +310,9 @@ public final class LevelDbStore implements OrderedStore {
         } catch (IOException | RuntimeException e) {
             throw writeFailure(batch, e);
         } finally {
-            JniDBFactory.popMemoryPool();
+            if (isNative) {
+                JniDBFactory.popMemoryPool();
+            }
         }
         StoreException hidden = guard.failure();
         if (hidden != null) {
@@ -401,7 +361,7 @@ public final class LevelDbStore implements OrderedStore {
         failed = true;
         if (reason.contains("Corruption: ")) {
             // A compaction has failed since the guard's check.
-            return failure("could not be compacted", directory, e);
+            return LevelDbOpener.failure("could not be compacted", directory, e);
         }
         return new StoreException(
                 "a batch of " + batch.changes().size() + " changes could not be written to " + directory + " (" + reason
@@ -474,7 +434,7 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     private StoreException readFailure(Exception e) {
-        return failure("could not be read", directory, e);
+        return LevelDbOpener.failure("could not be read", directory, e);
     }
 
     private void requireUsable() {

@@ -2,6 +2,12 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.storage.directory.CustomLogFolder;
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.LogFolder;
+import dev.seaworthy.storage.directory.LogLocation;
+import dev.seaworthy.storage.directory.OwnerMarkers;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.log.BatchCopier;
 import dev.seaworthy.storage.log.DurabilityMarks;
@@ -74,7 +80,7 @@ public final class LogMigration {
      */
     public static boolean hasFirstDatabase(Path data) {
         return DataDirectory.logStoreOf(data) == LogStoreKind.LEVELDB
-                && Files.exists(LogStoreKind.LEVELDB.in(data).resolve(LevelDbFiles.CURRENT));
+                && Files.exists(Layout.logIn(data, LogStoreKind.LEVELDB).resolve(LevelDbFiles.CURRENT));
     }
 
     /** A node must be able to start, which may write a table, even if the copy is interrupted at its very end. */
@@ -94,7 +100,7 @@ public final class LogMigration {
 
     /** A migration that is repeated may find the log in either store. */
     private static LogLocation current(Path data, LogStoreProvider custom) {
-        return DataDirectory.customLogStoreOf(data).isPresent()
+        return IdentityFile.customLogStoreOf(IdentityFile.read(data)).isPresent()
                 ? CustomLogFolder.existing(data, custom)
                 : LogFolder.existing(data);
     }
@@ -124,7 +130,7 @@ public final class LogMigration {
         OwnerMarkers.require(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {
-            FileOwner owner = FileOwner.of(data.resolve(DataDirectory.IDENTITY));
+            FileOwner owner = FileOwner.of(data.resolve(Layout.IDENTITY));
             try {
                 return steps.run(identity, owner);
             } finally {
@@ -149,9 +155,9 @@ public final class LogMigration {
                 if (!from.path().equals(to.path())) {
                     copy(store, to);
                 }
-                if (!Arrays.equals(DataDirectory.readIdentity(data), to.encode(identity))) {
+                if (!Arrays.equals(IdentityFile.read(data), to.encode(identity))) {
                     changeOwner(data, owner);
-                    Directories.replace(data.resolve(DataDirectory.IDENTITY), to.encode(identity));
+                    Directories.replace(data.resolve(Layout.IDENTITY), to.encode(identity));
                 }
             }
         }
@@ -165,7 +171,7 @@ public final class LogMigration {
 
     private static List<Path> folders(Path data) {
         return Stream.concat(
-                        Stream.of(LogStoreKind.values()).map(kind -> kind.in(data)),
+                        Stream.of(LogStoreKind.values()).map(kind -> Layout.logIn(data, kind)),
                         Stream.of(data.resolve(CustomLogFolder.FOLDER)))
                 .toList();
     }
@@ -211,8 +217,7 @@ public final class LogMigration {
 
     /** Not the whole directory: on a file system of its own, it has a {@code lost+found} that belongs to root. */
     private static void changeOwner(Path data, FileOwner owner) throws IOException {
-        List<Path> made =
-                new ArrayList<>(List.of(data.resolve(DataDirectory.NATIVE), data.resolve(DirectoryLock.FILE)));
+        List<Path> made = new ArrayList<>(List.of(data.resolve(Layout.NATIVE), data.resolve(DirectoryLock.FILE)));
         made.addAll(folders(data));
         Stream.of(Slot.values()).forEach(slot -> made.add(data.resolve(slot.fileName())));
         for (Path path : made) {

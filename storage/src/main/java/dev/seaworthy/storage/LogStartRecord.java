@@ -3,10 +3,10 @@ package dev.seaworthy.storage;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.LogStart;
-import dev.seaworthy.storage.codec.BigEndian;
-import dev.seaworthy.storage.codec.CorruptionErrors;
-import dev.seaworthy.storage.codec.RecordChecksum;
-import dev.seaworthy.storage.codec.SnapshotMetaCodec;
+import dev.seaworthy.storage.records.BigEndian;
+import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.RecordChecksum;
+import dev.seaworthy.storage.records.SnapshotMetaCodec;
 
 /**
  * The record of where a compacted log begins. Big-endian:

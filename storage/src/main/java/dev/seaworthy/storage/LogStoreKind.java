@@ -1,6 +1,5 @@
 package dev.seaworthy.storage;
 
-import java.nio.file.Path;
 import java.util.Locale;
 
 /**
@@ -12,18 +11,10 @@ public enum LogStoreKind {
      * LevelDB: the default. A log that an earlier release has made stays readable for that release until
      * {@link LogMigration#upgradeFormat} makes it faster.
      */
-    LEVELDB(StoreIdentity.ROTATING_FORMAT, DataDirectory.LOG),
+    LEVELDB,
 
     /** A {@link SegmentStore}: writes less and needs no native code. Releases that do not know it refuse it. */
-    SEGMENTS(2, "segments");
-
-    private final int format;
-    private final String folder;
-
-    LogStoreKind(int format, String folder) {
-        this.format = format;
-        this.folder = folder;
-    }
+    SEGMENTS;
 
     /**
      * The kind with this {@link #word}.
@@ -42,15 +33,5 @@ public enum LogStoreKind {
     /** Its name in options and reports. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** The format of a data directory with such a log, as its identity states it. */
-    int format() {
-        return format;
-    }
-
-    /** Where such a log is in a data directory. */
-    Path in(Path data) {
-        return data.resolve(folder);
     }
 }

@@ -1,6 +1,8 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.platform.OperatingSystem;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -245,8 +247,8 @@ public final class SegmentDirectory implements SegmentFiles {
     }
 
     /** The free space beside a directory. Thread safe. */
-    static long usableBytes(Path directory) {
-        long usable = directory.toFile().getUsableSpace();
+    public static long usableBytes(Path directory) {
+        long usable = DiskSpace.usableBytes(directory);
         // The answer is 0 for every error, too, and waiting for space would then never end.
         if (usable == 0 && !Files.isDirectory(directory)) {
             throw failed(directory, "found", new IOException("it is gone, or its volume does not answer"));

@@ -79,7 +79,7 @@ public final class SegmentStore implements OrderedStore {
     }
 
     /** @param judge gives the verdict, or throws, before anything is changed */
-    static SegmentStore open(SegmentFiles files, SegmentOptions options, Function<SegmentScan, Verdict> judge) {
+    public static SegmentStore open(SegmentFiles files, SegmentOptions options, Function<SegmentScan, Verdict> judge) {
         try {
             SegmentScan scan = new SegmentScan(files);
             SegmentStore store = new SegmentStore(files, scan.index(), options, judge.apply(scan));

@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.OsErrorAdvice;
+
 /**
  * The process or the machine has no free file descriptor. Nothing was written and the store stays usable: the same
  * write may be retried when there are some again.

@@ -1,5 +1,8 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.directory.LogCopy;
+import dev.seaworthy.storage.directory.LogFolder;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.log.OverlayStore;
 import dev.seaworthy.storage.log.PointReadFallback;
 import java.io.IOException;
@@ -24,11 +27,10 @@ public record StoppedReplica(Path data, DurableLogStore log, SnapshotArchive sna
         DataDirectory.identityOf(data);
         DirectoryLock lock = DirectoryLock.acquireIfExists(data);
         try (lock;
-                SnapshotArchive snapshots =
-                        new SnapshotArchive(FileBlobStore.view(data.resolve(DataDirectory.SNAPSHOTS)))) {
-            return Inspector.withCopy(LogFolder.existing(data), copy -> {
+                SnapshotArchive snapshots = new SnapshotArchive(FileBlobStore.view(data.resolve(Layout.SNAPSHOTS)))) {
+            return LogCopy.withCopy(LogFolder.existing(data), copy -> {
                 try (DurableLogStore log = DataDirectory.openLog(
-                        copy.data(), slots -> forReading(Inspector.openCopy(copy, slots, data)), MarkSync.LATER, 0)) {
+                        copy.data(), slots -> forReading(LogCopy.openCopy(copy, slots, data)), MarkSync.LATER, 0)) {
                     return reader.apply(new StoppedReplica(data, log, snapshots));
                 }
             });
@@ -43,7 +45,7 @@ public record StoppedReplica(Path data, DurableLogStore log, SnapshotArchive sna
 
     /** Like {@link #read}, but opens the log itself if there is no space for a copy. That cuts it at any damage. */
     public static <T> T readCopyOrOriginal(Path data, Function<StoppedReplica, T> reader) throws IOException {
-        if (Inspector.hasSpaceForCopy(LogFolder.existing(data))) {
+        if (LogCopy.hasSpaceForCopy(LogFolder.existing(data))) {
             return read(data, reader);
         }
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {

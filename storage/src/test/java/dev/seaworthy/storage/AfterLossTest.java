@@ -13,7 +13,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

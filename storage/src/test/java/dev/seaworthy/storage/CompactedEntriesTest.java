@@ -15,6 +15,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.File;
@@ -94,7 +95,7 @@ class CompactedEntriesTest {
     }
 
     private Stream<File> files(LogStoreKind kind) {
-        return Stream.of(kind.in(data).toFile().listFiles());
+        return Stream.of(Layout.logIn(data, kind).toFile().listFiles());
     }
 
     private void flipBit(String suffix, LongUnaryOperator offsetOfSize) throws IOException {

@@ -13,6 +13,8 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -61,7 +63,7 @@ class DataDirectoryTest {
             assertEquals(VOTED, directory.log().restored().hardState());
             assertEquals(1, directory.log().restored().lastIndex());
         }
-        assertFalse(Files.exists(data.resolve(DataDirectory.INITIALISING)));
+        assertFalse(Files.exists(data.resolve(Layout.INITIALISING)));
     }
 
     @Test
@@ -88,7 +90,7 @@ class DataDirectoryTest {
             StoreException refused = assertThrows(
                     StoreException.class, () -> DataDirectory.init(data, identity, LogModel.CONFIGURATION));
             assertEquals(
-                    "no data directory is made at " + data + " because " + identity.describe()
+                    "no data directory is made at " + data + " because " + IdentityFile.describe(identity)
                             + " is not among the members the cluster begins with, which are node 1 on disk 11,"
                             + " node 2 on disk 12, node 3 on disk 13: give every one of them the same list, with itself"
                             + " in it, or Configuration.NONE to a node that is to join a running cluster",
@@ -101,11 +103,11 @@ class DataDirectoryTest {
     /** Covers every state that an interruption can leave, derived from the order in which the files are created. */
     @Test
     void anInterruptedInitialisationIsRefusedAndCanBeRepeatedAtEveryStep() throws IOException {
-        List<String> steps = new ArrayList<>(List.of("nothing", DataDirectory.SNAPSHOTS));
+        List<String> steps = new ArrayList<>(List.of("nothing", Layout.SNAPSHOTS));
         for (Slot slot : Slot.values()) {
             steps.add(slot.fileName());
         }
-        steps.addAll(List.of(DataDirectory.LOG, "a part of the log", DataDirectory.IDENTITY + ".draft"));
+        steps.addAll(List.of("log", "a part of the log", Layout.IDENTITY + ".draft"));
         for (int step = 0; step < steps.size(); step++) {
             data = root.resolve("after-" + step);
             init();
@@ -123,10 +125,10 @@ class DataDirectoryTest {
     @Test
     void onlyCleanupRemainsOnceTheIdentityFileIsRenamed() throws IOException {
         init();
-        Files.write(data.resolve(DataDirectory.INITIALISING), new byte[0]);
+        Files.write(data.resolve(Layout.INITIALISING), new byte[0]);
         assertRefused(this::init, "not empty");
         open().close();
-        assertFalse(Files.exists(data.resolve(DataDirectory.INITIALISING)));
+        assertFalse(Files.exists(data.resolve(Layout.INITIALISING)));
     }
 
     @Test
@@ -138,7 +140,9 @@ class DataDirectoryTest {
                 new StoreIdentity(77, new Member(1, 12)))) {
             StoreException refused = assertThrows(StoreException.class, () -> DataDirectory.open(data, other));
             String message = refused.getMessage();
-            assertTrue(message.contains(IDENTITY.describe()) && message.contains(other.describe()), message);
+            assertTrue(
+                    message.contains(IdentityFile.describe(IDENTITY)) && message.contains(IdentityFile.describe(other)),
+                    message);
         }
         open().close();
     }
@@ -158,14 +162,14 @@ class DataDirectoryTest {
     @Test
     void damagedOrMissingIdentityIsAmnesia() throws IOException {
         init();
-        byte[] sound = Files.readAllBytes(data.resolve(DataDirectory.IDENTITY));
+        byte[] sound = Files.readAllBytes(data.resolve(Layout.IDENTITY));
         byte[] damaged = sound.clone();
         damaged[sound.length / 2] ^= 1;
-        Files.write(data.resolve(DataDirectory.IDENTITY), damaged);
+        Files.write(data.resolve(Layout.IDENTITY), damaged);
         assertAmnesia("identity");
-        Files.delete(data.resolve(DataDirectory.IDENTITY));
+        Files.delete(data.resolve(Layout.IDENTITY));
         assertAmnesia("the file 'identity' is missing");
-        Files.write(data.resolve(DataDirectory.IDENTITY), sound);
+        Files.write(data.resolve(Layout.IDENTITY), sound);
         open().close();
     }
 
@@ -187,7 +191,7 @@ class DataDirectoryTest {
     @Test
     void storeThatCannotBeOpenedIsRefusedAndNoLossIsRecorded() throws IOException {
         init();
-        Path current = data.resolve(DataDirectory.LOG).resolve(LevelDbFiles.CURRENT);
+        Path current = data.resolve("log").resolve(LevelDbFiles.CURRENT);
         Path aside = root.resolve("aside");
         Files.move(current, aside);
         assertAmnesia("CURRENT is missing");
@@ -201,9 +205,9 @@ class DataDirectoryTest {
     @Test
     void withoutItsLogNothingIsOpenedAndNoNewLogIsMade() throws IOException {
         init();
-        Directories.delete(data.resolve(DataDirectory.LOG));
+        Directories.delete(data.resolve("log"));
         assertThrows(StoreException.class, this::open);
-        assertFalse(Files.exists(data.resolve(DataDirectory.LOG)));
+        assertFalse(Files.exists(data.resolve("log")));
     }
 
     @Test
@@ -305,7 +309,7 @@ class DataDirectoryTest {
     }
 
     private Path newestLogFile() throws IOException {
-        try (Stream<Path> files = Files.list(data.resolve(DataDirectory.LOG))) {
+        try (Stream<Path> files = Files.list(data.resolve("log"))) {
             return files.filter(file -> file.toString().endsWith(".log"))
                     .max(Path::compareTo)
                     .orElseThrow();
@@ -342,12 +346,12 @@ class DataDirectoryTest {
 
     /** Removes everything created after a step. */
     private void undoDownTo(int step, List<String> steps) throws IOException {
-        Files.write(data.resolve(DataDirectory.INITIALISING), new byte[0]);
-        Path identity = data.resolve(DataDirectory.IDENTITY);
-        Files.move(identity, data.resolve(DataDirectory.IDENTITY + ".draft"));
+        Files.write(data.resolve(Layout.INITIALISING), new byte[0]);
+        Path identity = data.resolve(Layout.IDENTITY);
+        Files.move(identity, data.resolve(Layout.IDENTITY + ".draft"));
         for (int later = steps.size() - 1; later > step; later--) {
             if (steps.get(later).equals("a part of the log")) {
-                Files.delete(data.resolve(DataDirectory.LOG).resolve("CURRENT"));
+                Files.delete(data.resolve("log").resolve("CURRENT"));
             } else {
                 Directories.delete(data.resolve(steps.get(later)));
             }
@@ -356,7 +360,7 @@ class DataDirectoryTest {
 
     private List<String> leftovers() throws IOException {
         return names(data).stream()
-                .filter(name -> name.equals(DataDirectory.INITIALISING) || name.endsWith(".draft"))
+                .filter(name -> name.equals(Layout.INITIALISING) || name.endsWith(".draft"))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.storage.directory.IdentityFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +112,7 @@ class DataReplacementTest {
         Files.writeString(directory.resolve("log/CURRENT"), identity.toString());
         Files.writeString(directory.resolve("lock"), "");
         Files.writeString(directory.resolve("mark-a"), identity.toString());
-        Files.write(directory.resolve("identity"), identity.encode(LogStoreKind.LEVELDB));
+        Files.write(directory.resolve("identity"), IdentityFile.encode(identity, LogStoreKind.LEVELDB));
     }
 
     private static void assertHolds(Path directory, StoreIdentity identity) throws IOException {

@@ -1,6 +1,6 @@
 package dev.seaworthy.storage;
 
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.records.BigEndian;
 import java.nio.file.Path;
 import java.util.Random;
 

@@ -9,8 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
+import dev.seaworthy.storage.records.BigEndian;
 import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ class DiskFullTest {
             Path data = disk.directory().resolve("data");
             StoreIdentity identity = new StoreIdentity(1, new Member(1, 1));
             DataDirectory.init(data, identity, Configuration.NONE);
-            Path copy = Files.createDirectory(LogStoreKind.SEGMENTS.in(data));
+            Path copy = Files.createDirectory(Layout.logIn(data, LogStoreKind.SEGMENTS));
             Files.write(copy.resolve("0000000000000001.segment"), new byte[32 << 20]);
             DataDirectory.open(data, identity).close();
             assertFalse(Files.exists(copy));

@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +77,7 @@ class EarlyVerificationTest {
     }
 
     private void damage() throws IOException {
-        Path file = data.resolve(DataDirectory.SNAPSHOTS).resolve(SnapshotArchive.nameOf(snapshot));
+        Path file = data.resolve(Layout.SNAPSHOTS).resolve(SnapshotArchive.nameOf(snapshot));
         byte[] bytes = Files.readAllBytes(file);
         bytes[(int) SnapshotFormat.chunkAt(6)] ^= 1;
         Files.write(file, bytes);

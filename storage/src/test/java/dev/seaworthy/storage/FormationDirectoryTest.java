@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.Promise;
+import dev.seaworthy.storage.directory.FormationDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,6 +14,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.directory.FoundersFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

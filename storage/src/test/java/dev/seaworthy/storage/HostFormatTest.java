@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.directory.IdentityFile;
 import dev.seaworthy.storage.group.SharedLog;
+import dev.seaworthy.storage.log.PackedStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +32,7 @@ class HostFormatTest {
         assertEquals(PackedStore.PACK_BYTES_MAX, packBytesMax());
 
         byte[] released =
-                StoreIdentity.withChecksum("seaworthy data directory\nformat 4\ncluster 42\nnode 1\ndisk 10\n");
+                IdentityFile.withChecksum("seaworthy data directory\nformat 4\ncluster 42\nnode 1\ndisk 10\n");
         Files.write(home.resolve("identity"), released);
 
         assertEquals(0, packBytesMax());

@@ -17,6 +17,7 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,7 +138,7 @@ class InspectorTest {
     @Test
     void damagedRecordInAnIntactStoreIsReported() throws IOException {
         byte[] key = KeyLayout.entryKey(5);
-        try (LevelDbStore store = LevelDbStore.open(data.resolve(DataDirectory.LOG))) {
+        try (LevelDbStore store = LevelDbStore.open(data.resolve("log"))) {
             byte[] record = store.get(key);
             record[100] ^= 1;
             store.write(new WriteBatch().put(key, record), true);
@@ -156,7 +157,7 @@ class InspectorTest {
 
     @Test
     void onlyVerifyingReadsTheContentsOfSnapshots() throws IOException {
-        Path file = data.resolve(DataDirectory.SNAPSHOTS)
+        Path file = data.resolve(Layout.SNAPSHOTS)
                 .resolve(inspect().snapshots().get(0).name());
         byte[] content = Files.readAllBytes(file);
         content[70_000] ^= 1;
@@ -171,7 +172,7 @@ class InspectorTest {
 
     @Test
     void missingSnapshotIsReported() throws IOException {
-        try (Stream<Path> files = Files.list(data.resolve(DataDirectory.SNAPSHOTS))) {
+        try (Stream<Path> files = Files.list(data.resolve(Layout.SNAPSHOTS))) {
             for (Path file : files.toList()) {
                 Files.delete(file);
             }
@@ -195,7 +196,7 @@ class InspectorTest {
 
     @Test
     void aDirectoryWithoutLogIsAmnesia() throws IOException {
-        Directories.delete(data.resolve(DataDirectory.LOG));
+        Directories.delete(data.resolve("log"));
         Inspection found = inspect();
         assertInstanceOf(Verdict.Amnesia.class, found.verdict());
         assertEquals(VOTED, found.hardState());
@@ -243,7 +244,7 @@ class InspectorTest {
     }
 
     private Path newestLog() throws IOException {
-        try (Stream<Path> files = Files.list(data.resolve(DataDirectory.LOG))) {
+        try (Stream<Path> files = Files.list(data.resolve("log"))) {
             return files.filter(file -> file.toString().endsWith(".log"))
                     .max(Path::compareTo)
                     .orElseThrow();
@@ -261,7 +262,7 @@ class InspectorTest {
     @Tag("slow")
     @Test
     void aTemporaryDirectoryThatIsFullOrNotExecutableIsNoObstacle() throws Exception {
-        Path unpacked = NativeLibrary.unpack(data.resolve(DataDirectory.NATIVE), true);
+        Path unpacked = NativeLibrary.unpack(data.resolve(Layout.NATIVE), true);
         assertTrue(Files.exists(unpacked), "as a node leaves it");
         before = image();
         try (SmallDisk full = SmallDisk.mount(root.resolve("full"), "size=64k");

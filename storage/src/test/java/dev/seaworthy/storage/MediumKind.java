@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.LogFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,8 +61,12 @@ enum MediumKind {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            folder =
-                    new LogFolder(root, kind, kind.format(), LevelDbOptions.DEFAULT, new SegmentOptions(4 << 10, 2, 0));
+            folder = new LogFolder(
+                    root,
+                    kind,
+                    IdentityFile.newestFormatOf(kind),
+                    LevelDbOptions.DEFAULT,
+                    new SegmentOptions(4 << 10, 2, 0));
         }
 
         @Override

@@ -14,6 +14,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.log.LogWriter;
+import dev.seaworthy.storage.log.PackedStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;

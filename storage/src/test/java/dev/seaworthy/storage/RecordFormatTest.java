@@ -14,11 +14,12 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
-import dev.seaworthy.storage.codec.BigEndian;
-import dev.seaworthy.storage.codec.RecordChecksum;
-import dev.seaworthy.storage.log.BatchHeader;
-import dev.seaworthy.storage.log.DurabilityMark;
-import dev.seaworthy.storage.log.LogPosition;
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.BigEndian;
+import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.records.LogPosition;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -123,12 +124,12 @@ class RecordFormatTest {
     void anIdentityIsTextForPeopleWithAChecksum() {
         StoreIdentity identity = new StoreIdentity(-5, new Member(2, 12));
         String text = "seaworthy data directory\nformat 7\ncluster -5\nnode 2\ndisk 12\nchecksum 3f4c966d\n";
-        assertEquals(text, new String(identity.encode(LogStoreKind.LEVELDB), StandardCharsets.US_ASCII));
-        assertEquals(identity, StoreIdentity.decode(identity.encode(LogStoreKind.LEVELDB)));
+        assertEquals(text, new String(IdentityFile.encode(identity, LogStoreKind.LEVELDB), StandardCharsets.US_ASCII));
+        assertEquals(identity, IdentityFile.decode(IdentityFile.encode(identity, LogStoreKind.LEVELDB)));
         String packed = "seaworthy data directory\nformat 5\ncluster -5\nnode 2\ndisk 12\nchecksum 7e8bf6f4\n";
-        assertEquals(LogStoreKind.LEVELDB, StoreIdentity.logStoreOf(packed.getBytes(StandardCharsets.US_ASCII)));
+        assertEquals(LogStoreKind.LEVELDB, IdentityFile.logStoreOf(packed.getBytes(StandardCharsets.US_ASCII)));
         String released = "seaworthy data directory\nformat 1\ncluster -5\nnode 2\ndisk 12\nchecksum fd0537c6\n";
-        assertEquals(identity, StoreIdentity.decode(released.getBytes(StandardCharsets.US_ASCII)));
+        assertEquals(identity, IdentityFile.decode(released.getBytes(StandardCharsets.US_ASCII)));
     }
 
     @Test

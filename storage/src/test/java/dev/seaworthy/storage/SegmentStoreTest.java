@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.segment.Sectors;
 import dev.seaworthy.storage.segment.SegmentBatch;
 import java.io.IOException;
@@ -204,7 +205,7 @@ class SegmentStoreTest {
         StoreIdentity identity = new StoreIdentity(7, new Member(1, 1));
         DataDirectory.init(data, identity, Configuration.ofVoters(List.of(identity.member())), LogStoreKind.SEGMENTS);
         DataDirectory.open(data, identity).close();
-        root = LogStoreKind.SEGMENTS.in(data);
+        root = Layout.logIn(data, LogStoreKind.SEGMENTS);
         Consumer<byte[]> flip = bytes -> bytes[SECTOR + 9] ^= 1;
         change(1, flip);
         assertThrows(AmnesiaException.class, () -> DataDirectory.open(data, identity));

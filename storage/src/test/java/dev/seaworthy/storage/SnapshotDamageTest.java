@@ -9,7 +9,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.records.RecordChecksum;
 import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;

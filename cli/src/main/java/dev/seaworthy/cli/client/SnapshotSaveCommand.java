@@ -17,7 +17,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
-import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.directory.HostDirectory;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;

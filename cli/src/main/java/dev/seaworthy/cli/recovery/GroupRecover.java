@@ -16,7 +16,7 @@ import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.storage.files.SetAside;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

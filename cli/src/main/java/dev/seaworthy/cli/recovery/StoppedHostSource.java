@@ -10,7 +10,7 @@ import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.storage.Inspection;
-import dev.seaworthy.storage.StateFolders;
+import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package dev.seaworthy.kv.mvcc;
 
 import dev.seaworthy.kv.Event;
+import dev.seaworthy.kv.EventBatch;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
@@ -9,7 +10,7 @@ import java.util.RandomAccess;
  * An immutable list that builds each event when it is read. One revision can have millions of events, and a copy of
  * their pairs for each watcher would exhaust the heap. Thread-safe.
  */
-public final class EventList extends AbstractList<Event> implements RandomAccess {
+public final class EventList extends AbstractList<Event> implements EventBatch.LazyEvents, RandomAccess {
     private final List<Change> changes;
     private final long compacted;
 
@@ -29,6 +30,7 @@ public final class EventList extends AbstractList<Event> implements RandomAccess
         return changes.size();
     }
 
+    @Override
     public EventList filter(boolean puts, boolean deletes) {
         return new EventList(
                 changes.stream()

@@ -3,6 +3,7 @@ package dev.seaworthy.kv.mvcc;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.PairView;
 import java.util.Arrays;
 
 /**
@@ -11,7 +12,7 @@ import java.util.Arrays;
  *
  * <p>As a {@link Change}, a pair stands for the creation of its key, which therefore needs no object of its own.
  */
-public sealed interface StoredPair extends Change {
+public sealed interface StoredPair extends Change, PairView {
     /** From this size on, a value is shared with readers instead of copied, and its digest is kept. */
     int LARGE_VALUE_BYTES = 512;
 
@@ -106,6 +107,7 @@ public sealed interface StoredPair extends Change {
     }
 
     /** Returns a copy of the key. */
+    @Override
     default byte[] key() {
         return Arrays.copyOfRange(packed(), PairLayout.keyStart(packed()), PairLayout.keyEnd(packed()));
     }
@@ -137,23 +139,28 @@ public sealed interface StoredPair extends Change {
         return KeyValue.footprint(keyLength(), valueLength());
     }
 
+    @Override
     default long modRevision() {
         return PairLayout.number(packed(), PairLayout.MOD_REVISION);
     }
 
+    @Override
     default long createRevision() {
         return modRevision() - PairLayout.number(packed(), PairLayout.AGE);
     }
 
+    @Override
     default long version() {
         return PairLayout.number(packed(), PairLayout.VERSION);
     }
 
+    @Override
     default long lease() {
         return PairLayout.number(packed(), PairLayout.LEASE);
     }
 
     /** Compares this pair's key with another key, as unsigned bytes. */
+    @Override
     default int compareKey(byte[] key) {
         return PairLayout.compareKey(packed(), key, 0, key.length);
     }
@@ -163,6 +170,7 @@ public sealed interface StoredPair extends Change {
     }
 
     /** Compares this pair's value with the bytes of an array from an offset on, as unsigned bytes. */
+    @Override
     default int compareValue(byte[] array, int offset) {
         return Arrays.compareUnsigned(valueArray(), valueOffset(), valueArray().length, array, offset, array.length);
     }

@@ -18,7 +18,7 @@ import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.RuntimeMarker;
+import dev.seaworthy.storage.directory.RuntimeMarker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;

@@ -1,10 +1,10 @@
 package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.storage.OrderedStore;
-import dev.seaworthy.storage.PackedStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.PackedStore;
 
 /**
  * A real store that goes through everything a {@link SimDisk} goes through: a port, which may be implemented outside

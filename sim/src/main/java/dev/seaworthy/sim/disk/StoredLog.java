@@ -13,7 +13,7 @@ import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
-import dev.seaworthy.storage.log.PackRecord;
+import dev.seaworthy.storage.records.PackRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.storage.owner.FolderOwner;
+import dev.seaworthy.storage.directory.FolderOwner;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import dev.seaworthy.storage.LevelDbCondition;
 import dev.seaworthy.storage.LevelDbCondition.Ending;
 import dev.seaworthy.storage.LevelDbCondition.FileCondition;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.records.BigEndian;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

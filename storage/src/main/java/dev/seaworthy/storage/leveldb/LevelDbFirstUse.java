@@ -4,6 +4,7 @@ import dev.seaworthy.storage.platform.LevelDbTablePreloader;
 import java.io.File;
 import java.io.IOException;
 import org.fusesource.leveldbjni.JniDBFactory;
+import org.fusesource.leveldbjni.internal.JniDB;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.Options;
@@ -58,7 +59,7 @@ public final class LevelDbFirstUse {
 
     /** Writes a batch. This cannot be done in advance, because even an empty batch changes the log file. */
     public static void write(DB db, org.iq80.leveldb.WriteBatch changes, WriteOptions options) {
-        if (written) {
+        if (written || !isNative(db)) {
             db.write(changes, options);
             return;
         }
@@ -66,5 +67,10 @@ public final class LevelDbFirstUse {
             db.write(changes, options);
             written = true;
         }
+    }
+
+    /** False for the database of a {@link LevelDbProvider}. */
+    public static boolean isNative(DB db) {
+        return db instanceof JniDB;
     }
 }

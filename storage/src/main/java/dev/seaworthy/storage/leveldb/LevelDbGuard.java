@@ -2,9 +2,9 @@ package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.LevelDbOptions;
-import dev.seaworthy.storage.OsErrorAdvice;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;

@@ -1,8 +1,8 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.OsErrorAdvice;
+import dev.seaworthy.storage.files.RandomFile;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -36,11 +36,10 @@ final class LevelDbInfoLog implements AutoCloseable {
     private static final String RECOVERING = "Recovering log #";
     private static final int READ_BYTES = 8 << 10;
 
-    /** Not a channel, because a thread that is interrupted would close that. */
-    private final RandomAccessFile file;
-
+    private final RandomFile file;
     private final byte[] buffer = new byte[READ_BYTES];
     private final StringBuilder unfinished = new StringBuilder();
+    private long position;
     private boolean opened;
     private int recovered;
     private String failure;
@@ -49,7 +48,7 @@ final class LevelDbInfoLog implements AutoCloseable {
 
     /** Opens the info log of a store that LevelDB has just opened. */
     LevelDbInfoLog(Path directory) throws IOException {
-        file = new RandomAccessFile(directory.resolve(NAME).toFile(), "r");
+        file = RandomFile.forReading(directory.resolve(NAME));
     }
 
     /** Reads what LevelDB has written since the last call. Returns whether that was anything. */
@@ -65,13 +64,12 @@ final class LevelDbInfoLog implements AutoCloseable {
 
     /** On Windows, the file is a memory map whose unwritten rest reads as zeros, and has to be read again. */
     private int readText() throws IOException {
-        int count = file.read(buffer);
-        for (int i = 0; i < count; i++) {
-            if (buffer[i] == 0) {
-                file.seek(file.getFilePointer() - count + i);
-                return i;
-            }
+        int read = file.read(position, buffer, 0, buffer.length);
+        int count = 0;
+        while (count < read && buffer[count] != 0) {
+            count++;
         }
+        position += count;
         return count;
     }
 

@@ -3,12 +3,12 @@ package dev.seaworthy.storage.leveldb;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
-import dev.seaworthy.storage.OsErrorAdvice;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.RandomFile;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class LevelDbLogReader implements OrderedStore {
     @Override
     public void scan(byte[] from, byte[] to, Visitor visitor) {
         int end = index().positionOf(KeyLayout.firstIndexFrom(to));
-        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
+        try (RandomFile file = RandomFile.forReading(log)) {
             for (int position = index.positionOf(KeyLayout.firstIndexFrom(from)); position < end; position++) {
                 LevelDbLogIndex.Value value = index.get(position);
                 visitor.pair(KeyLayout.entryKey(value.index()), read(file, value));
@@ -97,13 +97,12 @@ public final class LevelDbLogReader implements OrderedStore {
         }
     }
 
-    private byte[] read(RandomAccessFile file, LevelDbLogIndex.Value value) throws IOException {
+    private byte[] read(RandomFile file, LevelDbLogIndex.Value value) throws IOException {
         byte[] content = new byte[value.bytes()];
         int offset = value.offset();
         for (int done = 0; done < content.length; ) {
             int part = Math.min(content.length - done, LevelDbLogScan.blockEnd(offset) - offset);
-            file.seek(offset);
-            file.readFully(content, done, part);
+            file.read(offset, content, done, part);
             done += part;
             offset += part + LevelDbLogScan.HEAD_BYTES;
         }

@@ -1,9 +1,9 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.LevelDbCondition.Ending;
-import dev.seaworthy.storage.log.DurabilityMark;
+import dev.seaworthy.storage.files.RandomFile;
+import dev.seaworthy.storage.records.DurabilityMark;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -131,23 +131,20 @@ public final class LevelDbLogScan {
     }
 
     private static <T> T open(Path path, Function<LevelDbLogScan, T> reader) throws IOException {
-        try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
-            int size = Math.toIntExact(in.length());
+        try (RandomFile in = RandomFile.forReading(path)) {
+            int size = Math.toIntExact(in.size());
             return reader.apply(new LevelDbLogScan(size, at -> read(in, at, Math.min(BLOCK_BYTES, size - at))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private static byte[] read(RandomAccessFile in, int at, int bytes) {
-        byte[] content = new byte[bytes];
+    private static byte[] read(RandomFile in, int at, int bytes) {
         try {
-            in.seek(at);
-            in.readFully(content);
+            return in.readFully(at, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return content;
     }
 
     /** The block that contains this offset of the file. */

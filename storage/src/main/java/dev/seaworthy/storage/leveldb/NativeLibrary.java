@@ -41,7 +41,7 @@ public final class NativeLibrary {
      * @throws StoreException if there is no library for this platform, or it cannot be unpacked
      */
     public static synchronized void ensureUnpacked(Path directory) {
-        if (provided) {
+        if (provided || directory.getFileSystem() instanceof LevelDbProvider) {
             return;
         }
         String given = System.getProperty(PROPERTY);
@@ -62,7 +62,11 @@ public final class NativeLibrary {
      * @param unpacked the directory where a node may have done that; it is not changed
      */
     public static synchronized void ensureUnpacked(Path directory, Path unpacked) {
-        if (provided || System.getProperty(PROPERTY) != null || mayExecute(directory) || !isIn(unpacked)) {
+        if (provided
+                || directory.getFileSystem() instanceof LevelDbProvider
+                || System.getProperty(PROPERTY) != null
+                || mayExecute(directory)
+                || !isIn(unpacked)) {
             ensureUnpacked(directory);
             return;
         }

@@ -3,7 +3,9 @@ package dev.seaworthy.storage.log;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
-import dev.seaworthy.storage.codec.SlotRecord;
+import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.records.SlotRecord;
 
 /**
  * The marks of the last two acknowledged batches, written to two slots alternately, so that an interrupted write never

@@ -12,8 +12,11 @@ import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
-import dev.seaworthy.storage.codec.CorruptionErrors;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.records.LogPosition;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.BatchHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

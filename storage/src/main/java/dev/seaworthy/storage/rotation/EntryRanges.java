@@ -3,7 +3,7 @@ package dev.seaworthy.storage.rotation;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

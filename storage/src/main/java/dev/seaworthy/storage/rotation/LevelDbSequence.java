@@ -4,13 +4,14 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.OrderedStore;
-import dev.seaworthy.storage.OsErrorAdvice;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbLogReader;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.platform.OperatingSystem;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
  */
 public final class LevelDbSequence implements DatabaseSequence {
     private static final String INCOMPLETE = ".incomplete";
-    private static final Pattern SUBFOLDER = Pattern.compile("db-(\\d{6,18})");
     private static final Pattern OWN_FILE =
             Pattern.compile("(CURRENT|LOCK|LOG(\\.old)?|MANIFEST-\\d+|\\d+\\.(log|sst|dbtmp))(\\.spare)?");
 
@@ -54,11 +54,6 @@ public final class LevelDbSequence implements DatabaseSequence {
         this.folder = folder;
         this.options = options;
         this.opener = opener;
-    }
-
-    /** Whether this is the name of a database in a log's folder. */
-    public static boolean isSubfolder(Path path) {
-        return SUBFOLDER.matcher(path.getFileName().toString()).matches();
     }
 
     private Path directoryOf(long number) {
@@ -79,7 +74,7 @@ public final class LevelDbSequence implements DatabaseSequence {
             // A process may have been killed between deleting a marker and syncing that.
             Directories.sync(folder);
             for (Path path : list(folder)) {
-                Matcher name = SUBFOLDER.matcher(path.getFileName().toString());
+                Matcher name = Layout.DATABASE.matcher(path.getFileName().toString());
                 if (name.matches() && !Files.exists(markerOf(path))) {
                     numbers.add(Long.parseLong(name.group(1)));
                 } else if (isOwnFile(path)) {

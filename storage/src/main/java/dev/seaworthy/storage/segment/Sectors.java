@@ -4,7 +4,7 @@ import static dev.seaworthy.storage.SegmentFiles.PAGE_BYTES;
 import static dev.seaworthy.storage.SegmentFiles.SECTOR_BYTES;
 
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.records.BigEndian;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;

@@ -1,7 +1,7 @@
 package dev.seaworthy.storage.snapshot;
 
 import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.records.BigEndian;
 
 /**
  * Computes the 128-bit {@link Digest} of a byte string of any length, regardless of how it is split into pieces. The

@@ -4,7 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.records.BigEndian;
 import java.io.IOException;
 import java.io.InputStream;
 

@@ -4,8 +4,8 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.storage.BlobStore;
-import dev.seaworthy.storage.codec.BigEndian;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.records.BigEndian;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.OutputStream;
 import java.util.Arrays;
 

@@ -4,10 +4,10 @@ import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.StateFolders;
+import dev.seaworthy.storage.files.DiskSpace;
+import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
-import java.io.File;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -66,7 +66,8 @@ public final class StateDirectory implements StateFiles {
     /** Returns the budget for the state machines of a data directory: that of its log, if they share a disk. */
     public static SpaceBudget budgetOf(Path data, SpaceBudget ofLog) {
         return StateFolders.onOtherDiskThanLog(data)
-                .map(folder -> new SpaceBudget(folder.toFile()::getUsableSpace, StorageLimits.DEFAULT.withSpace(0, 0)))
+                .map(folder ->
+                        new SpaceBudget(() -> DiskSpace.usableBytes(folder), StorageLimits.DEFAULT.withSpace(0, 0)))
                 .orElse(ofLog);
     }
 
@@ -138,7 +139,7 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public void reserveCopy(Path directory, boolean mayFillDisk) throws NoSpaceException {
-        long bytes = bytesBelow(current().toFile());
+        long bytes = DiskSpace.bytesBelow(current());
         // The log and the database grow during the copy.
         reserve(
                 directory,
@@ -156,7 +157,7 @@ public final class StateDirectory implements StateFiles {
         release(directory);
         reservations.put(
                 directory,
-                budget.tryReserve(bytes, () -> bytesBelow(directory.toFile()), floorBytes)
+                budget.tryReserve(bytes, () -> DiskSpace.bytesBelow(directory), floorBytes)
                         .orElseThrow(() -> noSpace(bytes, floorBytes, advice)));
     }
 
@@ -172,14 +173,6 @@ public final class StateDirectory implements StateFiles {
         if (held != null) {
             held.release();
         }
-    }
-
-    /** Uses {@link File}, which takes a file that the database has just deleted for an empty one. */
-    private static long bytesBelow(File file) {
-        File[] children = file.listFiles();
-        return children == null
-                ? file.length()
-                : Stream.of(children).mapToLong(StateDirectory::bytesBelow).sum();
     }
 
     @Override

@@ -15,7 +15,7 @@ import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.LogImage;
 import dev.seaworthy.storage.TornTail;
 import dev.seaworthy.storage.WriteBatch;
-import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.records.BigEndian;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

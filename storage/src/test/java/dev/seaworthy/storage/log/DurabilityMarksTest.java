@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.MemorySlots;
 import dev.seaworthy.storage.Slot;
+import dev.seaworthy.storage.records.DurabilityMark;
 import org.junit.jupiter.api.Test;
 
 /** What can be concluded from two marks, one of which may be torn. Marks of even batches are in {@link Slot#MARK_A}. */

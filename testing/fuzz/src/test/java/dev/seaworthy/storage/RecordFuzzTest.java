@@ -14,12 +14,13 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.fuzz.Allocation;
-import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.directory.IdentityFile;
 import dev.seaworthy.storage.leveldb.LevelDbLogScan;
 import dev.seaworthy.storage.leveldb.LevelDbManifest;
-import dev.seaworthy.storage.log.BatchHeader;
-import dev.seaworthy.storage.log.DurabilityMark;
-import dev.seaworthy.storage.log.LogPosition;
+import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.records.LogPosition;
+import dev.seaworthy.storage.records.RecordChecksum;
 import dev.seaworthy.storage.segment.SegmentBatch;
 import dev.seaworthy.storage.segment.SegmentIndex;
 import java.nio.ByteBuffer;
@@ -61,7 +62,7 @@ class RecordFuzzTest {
                 of(HARD_STATE, new HardStateRecord(3, new HardState(4, one, 1, true)).encode()),
                 of(HARD_STATE, new HardStateRecord(3, HardState.INITIAL).encode()),
                 of(MARK, new DurabilityMark(3, 2, 9, true).encode()),
-                of(IDENTITY, new StoreIdentity(42, one).encode(LogStoreKind.LEVELDB)));
+                of(IDENTITY, IdentityFile.encode(new StoreIdentity(42, one), LogStoreKind.LEVELDB)));
     }
 
     @MethodSource("records")
@@ -118,8 +119,8 @@ class RecordFuzzTest {
                 case HARD_STATE -> assertHardState(record);
                 case MARK -> assertMark(record);
                 case IDENTITY -> {
-                    StoreIdentity identity = StoreIdentity.decode(record);
-                    assertEquals(identity, StoreIdentity.decode(identity.encode(LogStoreKind.LEVELDB)));
+                    StoreIdentity identity = IdentityFile.decode(record);
+                    assertEquals(identity, IdentityFile.decode(IdentityFile.encode(identity, LogStoreKind.LEVELDB)));
                 }
                 default -> LevelDbLogScan.of(record, new LevelDbManifest());
             }
@@ -162,7 +163,7 @@ class RecordFuzzTest {
         if (kind == IDENTITY) {
             String text = new String(record, StandardCharsets.ISO_8859_1);
             int at = text.indexOf("checksum ");
-            return at < 0 ? record : StoreIdentity.withChecksum(text.substring(0, at));
+            return at < 0 ? record : IdentityFile.withChecksum(text.substring(0, at));
         }
         // Slots are read from their beginning up to the size of their record, whatever follows.
         byte[] sound = kind == HARD_STATE

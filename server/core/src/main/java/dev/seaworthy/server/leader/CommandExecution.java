@@ -1,12 +1,12 @@
 package dev.seaworthy.server.leader;
 
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.kv.KeptValues;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.mvcc.KeptValues;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask.Trait;

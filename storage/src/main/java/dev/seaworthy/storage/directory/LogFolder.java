@@ -1,0 +1,191 @@
+package dev.seaworthy.storage.directory;
+
+import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.DiskFullException;
+import dev.seaworthy.storage.LevelDbLogFiles;
+import dev.seaworthy.storage.LevelDbOptions;
+import dev.seaworthy.storage.LevelDbStore;
+import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.SegmentDirectory;
+import dev.seaworthy.storage.SegmentOptions;
+import dev.seaworthy.storage.SegmentStore;
+import dev.seaworthy.storage.SlotStore;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.files.StateFolders;
+import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
+import dev.seaworthy.storage.log.HeadRecords;
+import dev.seaworthy.storage.log.PackedStore;
+import dev.seaworthy.storage.rotation.LevelDbSequence;
+import dev.seaworthy.storage.rotation.RotatingStore;
+import dev.seaworthy.storage.segment.SegmentScan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * The folder of a data directory that holds its log, and the one place that knows how each built-in kind of store is
+ * made and opened.
+ *
+ * @param data the data directory
+ * @param format that of a member's directory with such a store, see {@link StoreIdentity}
+ */
+public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions levelDb, SegmentOptions segments)
+        implements LogLocation {
+    /** An open store, which the caller has to close, and the verdict on its files. */
+    public record OpenedStore(OrderedStore store, Verdict verdict) {}
+
+    /** A log in the newest format of its kind. */
+    public LogFolder(Path data, LogStoreKind kind) {
+        this(data, kind, IdentityFile.newestFormatOf(kind), LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
+    /** The log that the directory's identity describes. Throws what {@link DataDirectory#logStoreOf} does. */
+    public static LogFolder existing(Path data, LevelDbOptions levelDb, SegmentOptions segments) {
+        byte[] identity = IdentityFile.read(data);
+        return new LogFolder(
+                data, IdentityFile.logStoreOf(identity), IdentityFile.formatOf(identity), levelDb, segments);
+    }
+
+    public static LogFolder existing(Path data) {
+        return existing(data, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
+    /** A log in the oldest format of its kind. */
+    public static LogFolder unpacked(Path data, LogStoreKind kind) {
+        return new LogFolder(
+                data,
+                kind,
+                kind == LogStoreKind.LEVELDB ? StoreIdentity.FORMAT : IdentityFile.newestFormatOf(kind),
+                LevelDbOptions.DEFAULT,
+                SegmentOptions.DEFAULT);
+    }
+
+    /** The store that the groups of a host share. */
+    static LogFolder ofHost(Path data) {
+        return unpacked(data, LogStoreKind.LEVELDB);
+    }
+
+    /** Whether its kind of store has a newer format. */
+    public boolean isOutdated() {
+        return format != IdentityFile.newestFormatOf(kind);
+    }
+
+    private OrderedStore inFormat(Function<Path, LevelDbStore> opener) {
+        return switch (format) {
+            case StoreIdentity.FORMAT -> opener.apply(path());
+            case IdentityFile.PACKED_FORMAT -> new PackedStore(opener.apply(path()));
+            // A database ends before its write buffer is full, so it needs no table and no compaction.
+            default ->
+                new RotatingStore(
+                        new LevelDbSequence(path(), levelDb, opener),
+                        levelDb.writeBufferBytes() / 4 * 3L,
+                        PackedStore.PACK_BYTES_MAX);
+        };
+    }
+
+    private static Verdict worse(Verdict one, Verdict other) {
+        return one instanceof Verdict.Clean || other instanceof Verdict.Damaged ? other : one;
+    }
+
+    @Override
+    public Path path() {
+        return Layout.logIn(data, kind);
+    }
+
+    @Override
+    public OrderedStore create() {
+        return switch (kind) {
+            case LEVELDB -> inFormat(directory -> LevelDbStore.create(directory, levelDb));
+            case SEGMENTS -> SegmentStore.create(SegmentDirectory.create(path()), segments);
+        };
+    }
+
+    @Override
+    public OpenedStore open(SlotStore slots) {
+        return switch (kind) {
+            case LEVELDB -> {
+                List<Verdict> verdicts = new ArrayList<>();
+                OrderedStore store = inFormat(directory -> {
+                    LevelDbLogFiles files = openLevelDb(directory, slots);
+                    verdicts.add(files.verdict());
+                    return files.store();
+                });
+                yield new OpenedStore(store, verdicts.stream().reduce(new Verdict.Clean(), LogFolder::worse));
+            }
+            case SEGMENTS -> {
+                SegmentStore store =
+                        SegmentStore.open(SegmentDirectory.open(path()), segments, scan -> verify(scan, slots));
+                yield new OpenedStore(store, store.verdict());
+            }
+        };
+    }
+
+    /** For a log that opens without damage: describes the damage that opening skips. */
+    public Optional<String> skippedDamage() {
+        try {
+            if (kind == LogStoreKind.LEVELDB) {
+                new LevelDbSequence(path(), levelDb, LevelDbStore::open).verifyClosed();
+            }
+            return Optional.empty();
+        } catch (DamagedStoreException e) {
+            return Optional.of(data.relativize(e.file()) + " is damaged at byte " + e.offset() + ": " + e.reason());
+        }
+    }
+
+    /** An interrupted migration or transfer may have taken the space that LevelDB needs to open. */
+    private LevelDbLogFiles openLevelDb(Path directory, SlotStore slots) {
+        try {
+            return LevelDbLogFiles.open(directory, slots, levelDb);
+        } catch (DiskFullException full) {
+            try {
+                Directories.delete(Layout.logIn(data, LogStoreKind.SEGMENTS));
+                StateFolders.deleteCheckpoints(data);
+            } catch (IOException left) {
+                full.addSuppressed(left);
+                throw full;
+            }
+            return LevelDbLogFiles.open(directory, slots, levelDb);
+        }
+    }
+
+    /** Closing a hole rewrites the log. If that cannot save the replica, restoring the file still can. */
+    private static Verdict verify(SegmentScan scan, SlotStore slots) {
+        if (scan.hasHole()) {
+            HeadRecords head = new HeadRecords();
+            scan.index().records().forEach(head::pair);
+            head.requireComplete();
+        }
+        return scan.verify(slots);
+    }
+
+    @Override
+    public OrderedStore openIntact() {
+        return switch (kind) {
+            case LEVELDB -> inFormat(directory -> LevelDbStore.open(directory, levelDb));
+            case SEGMENTS -> SegmentStore.open(SegmentDirectory.open(path()), segments, SegmentScan::requireIntact);
+        };
+    }
+
+    @Override
+    public LongSupplier leftBytes() {
+        Path folder = path();
+        return switch (kind) {
+            case LEVELDB -> new FreeSpaceGuard(folder, levelDb)::leftBytes;
+            case SEGMENTS -> () -> SegmentDirectory.usableBytes(folder) - segments.reserveBytes();
+        };
+    }
+
+    @Override
+    public byte[] encode(StoreIdentity identity) {
+        return IdentityFile.encode(identity, format);
+    }
+}
