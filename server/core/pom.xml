@@ -26,5 +26,9 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-kv</artifactId>
         </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-storage</artifactId>
+        </dependency>
     </dependencies>
 </project>

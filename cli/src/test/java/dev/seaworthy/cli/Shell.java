@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -64,12 +65,19 @@ public final class Shell {
 
     /** Runs thousands of seeds in a new JVM, which has the second compiler that the tests' own JVM lacks. */
     public static Outcome runCampaign(Path scratch, String... arguments) throws IOException, InterruptedException {
+        return runCampaign(scratch, Main.class, arguments);
+    }
+
+    /** The same for another program. */
+    public static Outcome runCampaign(Path scratch, Class<?> main, String... arguments)
+            throws IOException, InterruptedException {
         Path err = scratch.resolve("err");
         String options =
                 "-ea -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:disable "
                         + System.getProperty("seaworthy.campaign.jvm", "");
-        Process process =
-                processWith(options, arguments).redirectError(err.toFile()).start();
+        ProcessBuilder builder = processWith(options, arguments);
+        Collections.replaceAll(builder.command(), Main.class.getName(), main.getName());
+        Process process = builder.redirectError(err.toFile()).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), out, Files.readString(err));
     }

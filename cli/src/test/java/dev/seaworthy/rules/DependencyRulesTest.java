@@ -32,7 +32,7 @@ class DependencyRulesTest {
             entry("storage", Set.of("engine")),
             entry("kv", Set.of("engine")),
             entry("checker", Set.of()),
-            entry("server", Set.of("engine", "kv")),
+            entry("server", Set.of("engine", "storage", "kv")),
             entry("retry", Set.of()),
             entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry")),
             entry("junit", Set.of("engine", "storage", "sim")),

@@ -14,7 +14,7 @@ import java.util.Set;
 final class LogicalPackages implements SliceAssignment {
     private static final Set<String> FACADES = Set.of(
             "storage.DataDirectory",
-            "storage.Inspector", "storage.StoppedReplica",
+            "storage.Inspector",
             "storage.LogMigration",
             "kv.KvStateMachine",
             "kv.KvCodec",

@@ -4,25 +4,17 @@ import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.Complaints;
-import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.concurrent.LaneThreads;
-import dev.seaworthy.storage.directory.HostDirectory;
-import dev.seaworthy.storage.directory.HostLogRebuild;
 import dev.seaworthy.storage.group.GroupStorage;
-import dev.seaworthy.storage.group.LogSalvage;
-import dev.seaworthy.storage.group.RebuildPolicy;
-import dev.seaworthy.storage.group.SharedLog;
-import dev.seaworthy.storage.thread.SpaceBudget;
+import dev.seaworthy.storage.group.HostStart;
 import dev.seaworthy.storage.thread.StorageLimits;
-import dev.seaworthy.storage.thread.StorageWorkers;
-import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A host's open data directory and the threads that work on it. */
-final class HostDisk implements StorageWorkers {
+final class HostDisk implements HostStart.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(HostDisk.class);
 
     /** Two, so that one group's large or hung snapshot does not hold up those of the others. */
@@ -31,103 +23,20 @@ final class HostDisk implements StorageWorkers {
     private final LaneThreads<Lane> lanes;
     private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
     private final Inbox<GroupHost> inbox;
-    private final Path path;
-    private final HostDirectory directory;
-    private final SharedLog log;
-    private final GroupStorage storage;
+    private final HostStart start;
+    private final HostStart.Opened files;
     private final long patienceNanos;
     private volatile boolean closing;
 
-    /** Opens the directory, and rebuilds its store as {@link RebuildPolicy} decides. */
-    static HostDisk open(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
-        return RebuildPolicy.open(new Startup(wanted, inbox), new RequestFile(wanted.directory));
-    }
-
-    private record RequestFile(Path directory) implements RebuildPolicy.Request {
-        @Override
-        public boolean isSet() {
-            return HostLogRebuild.isRequested(directory);
-        }
-
-        @Override
-        public void set() {
-            HostLogRebuild.request(directory);
-            LOG.warn("the log in {} has a damaged block. Keep the directory: a start rebuilds the log", directory);
-        }
-    }
-
-    private record Startup(RaftHostBuilder wanted, Inbox<GroupHost> inbox) implements RebuildPolicy.Disk<HostDisk> {
-        @Override
-        public HostDisk open() {
-            return new HostDisk(wanted, inbox);
-        }
-
-        @Override
-        public SharedLog logOf(HostDisk opened) {
-            return opened.log;
-        }
-
-        @Override
-        public void close(HostDisk opened) {
-            opened.close(/* sound= */ false);
-        }
-
-        @Override
-        public void rebuild() {
-            try (HostDirectory files = openDirectory(wanted)) {
-                if (!HostLogRebuild.isRequested(wanted.directory)) {
-                    // Opening has completed an interrupted rebuild.
-                    return;
-                }
-                Path old = HostLogRebuild.run(
-                        wanted.directory,
-                        files.store(),
-                        target -> LogSalvage.copy(
-                                files.store(), files.slots(), wanted.member, files.packBytesMax(), target));
-                LOG.warn(
-                        "host {}: the log was rebuilt without its damaged block; the old one is in {}",
-                        wanted.member.nodeId(),
-                        old);
-            }
-        }
-
-        @Override
-        public void onRebuildFailed(StoreException failure) {
-            LOG.error(
-                    "host {}: the log has a damaged block, and cannot be rebuilt. The host can halt"
-                            + " at any time, so move its groups now: {}",
-                    wanted.member.nodeId(),
-                    failure.getMessage());
-        }
-    }
-
-    private static HostDirectory openDirectory(RaftHostBuilder wanted) {
-        HostDirectory.identityOf(wanted.directory);
-        return DirectoryStartup.open(
-                wanted.directory,
-                wanted.runtime,
-                () -> HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member)),
-                HostDirectory::close);
-    }
-
-    private HostDisk(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
-        path = wanted.directory;
+    /** Opens the directory. */
+    HostDisk(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
         this.inbox = inbox;
         StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
         patienceNanos = limits.closePatienceNanos();
-        directory = openDirectory(wanted);
-        try {
-            log = SharedLog.open(
-                            directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER)
-                    .withPacks(directory.packBytesMax());
-            SpaceBudget budget = new SpaceBudget(directory.space()::getAsLong, limits);
-            wanted.budgetListener.accept(budget);
-            storage = new GroupStorage(log, directory.blobs(), this, budget, limits);
-        } catch (RuntimeException | Error e) {
-            directory.close();
-            throw e;
-        }
-        DirectoryStartup.logWarnings(wanted.directory, "host " + wanted.member.nodeId(), /* usesLevelDb= */ true);
+        start = new HostStart(
+                wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member), wanted.runtime, limits, this);
+        files = start.run();
+        wanted.budgetListener.accept(files.budget());
         lanes = new LaneThreads<>(
                 Lane.class,
                 lane -> lane == Lane.LOG || lane == Lane.CHECK ? 1 : SNAPSHOT_THREADS,
@@ -135,7 +44,17 @@ final class HostDisk implements StorageWorkers {
     }
 
     GroupStorage storage() {
-        return storage;
+        return files.storage();
+    }
+
+    @Override
+    public void onWarning(String warning) {
+        LOG.warn("host {}: {}", start.identity().member().nodeId(), warning);
+    }
+
+    @Override
+    public void onError(String error) {
+        LOG.error("host {}: {}", start.identity().member().nodeId(), error);
     }
 
     @Override
@@ -165,16 +84,17 @@ final class HostDisk implements StorageWorkers {
      */
     void close(boolean sound) {
         closing = true;
-        storage.cancelSaves();
+        storage().cancelSaves();
         if (!lanes.close(lane -> patienceNanos)) {
             throw new StoreException(
                     "the disk has not finished a request: its files stay open until this process ends");
         }
-        try (directory) {
+        try {
             if (sound) {
-                log.syncMark();
+                files.log().syncMark();
             }
-            RebuildPolicy.onClosing(log, new RequestFile(path));
+        } finally {
+            start.close(files);
         }
     }
 }

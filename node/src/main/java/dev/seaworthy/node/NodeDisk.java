@@ -12,6 +12,7 @@ import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.directory.DirectoryStartup;
 import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.thread.ReplicaInbox;
 import dev.seaworthy.storage.thread.ReplicaStorage;
@@ -53,13 +54,15 @@ final class NodeDisk implements AutoCloseable {
                     wanted.directory,
                     runtime,
                     () -> DataDirectory.open(lock, identity, loadedBytesMax, verifier, wanted.logStore),
-                    DataDirectory::close);
+                    DataDirectory::close,
+                    LOG::warn);
         }
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
 
         boolean usesLevelDb =
                 wanted.logStore.isEmpty() && DataDirectory.logStoreOf(wanted.directory) == LogStoreKind.LEVELDB;
-        DirectoryStartup.logWarnings(wanted.directory, "node " + wanted.member.nodeId(), usesLevelDb);
+        DirectoryStartup.logWarnings(
+                wanted.directory, usesLevelDb, warning -> LOG.warn("node {}: {}", wanted.member.nodeId(), warning));
         restored = directory.log().restored();
         SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
         wanted.budgetListener.accept(budget);

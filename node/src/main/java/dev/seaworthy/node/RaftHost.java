@@ -101,7 +101,7 @@ public final class RaftHost implements AutoCloseable {
                 new NodeRuntime.Options(LOG, "host", self.nodeId(), wanted.callbacks, wanted.closeTimeout), inbox);
         // More than the host's own budget, so that it is the host that refuses a request.
         requests = new HostRequests(inbox, runtime.callbacks(), 2 * wanted.options.memoryPartBytes());
-        disk = HostDisk.open(wanted, inbox);
+        disk = new HostDisk(wanted, inbox);
         NettyTransport opened = null;
         try {
             opened = listen(wanted);

@@ -53,6 +53,7 @@ public final class ScenarioRun {
         world = new World(
                 isApplication && scenario.hosts() == null ? ApplicationScenarios.withSessions(scenario) : scenario,
                 listener == null ? null : listener::event);
+        world.stepWith(this::step);
         if (!(subject instanceof StoreSubject)) {
             world.probes().declareCallbacks(Callback.of(subject.application()));
         }

@@ -21,7 +21,7 @@ public final class AmnesiaException extends StoreException {
      * @param why what is missing or unreadable
      */
     public AmnesiaException(String why) {
-        super(why + CURE);
+        super(why + CURE + IF_LAST_COPY);
         this.why = why;
     }
 

@@ -29,7 +29,7 @@ public final class DamagedStoreException extends StoreException {
                 file + (offset == WHOLE_FILE ? " " : " is damaged at byte " + offset + ": ") + reason
                         + ". Nothing was repaired, because that drops data silently. What this replica promised may be"
                         + " lost: keep a copy of the directory, remove the member from the cluster, wipe the directory"
-                        + " and let it join again as a new one",
+                        + " and let it join again as a new one" + IF_LAST_COPY,
                 cause);
         this.file = file;
         this.offset = offset;

@@ -13,7 +13,6 @@ import dev.seaworthy.storage.directory.LogLocation;
 import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.files.Layout;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -209,8 +208,7 @@ public final class DataDirectory implements AutoCloseable {
             long loadedBytesMax) {
         Path path = lock.directory();
         try {
-            Files.deleteIfExists(path.resolve(Layout.INITIALISING));
-            FormationDirectory.deleteState(path);
+            DirectoryInitializer.deleteLeftovers(path);
             // Read under the lock, because a migration may just have ended.
             LogLocation folder = location.get();
             DurableLogStore log = openLog(folder.data(), folder::open, markSync, loadedBytesMax);

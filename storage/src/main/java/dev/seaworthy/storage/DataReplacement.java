@@ -1,16 +1,17 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.DiskSpace;
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Gives a data directory new contents and keeps the old ones. The directory itself stays, because it may be a mount
- * point, which cannot be renamed; its files are moved one by one.
+ * point, which cannot be renamed; its files are moved one by one. A folder in it that is on another disk stays there,
+ * and its content is copied.
  *
  * <p>The file {@code identity} leaves first and arrives last. So no node starts from a mixture: after an interruption,
  * the directory is either unchanged or {@linkplain #isUnderWay refused} until the replacement is completed, by the same
@@ -167,19 +168,45 @@ public final class DataReplacement {
         Directories.delete(made);
     }
 
-    private void moveAll(Path from, Path to) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.list(from)) {
-            files = all.filter(it -> !it.equals(kept) && !it.equals(made))
-                    .filter(it -> !it.endsWith(Layout.IDENTITY))
-                    // Root's own, on a file system of its own.
-                    .filter(it -> !it.endsWith("lost+found"))
-                    .sorted()
-                    .toList();
+    /**
+     * Checks, after the new contents were made, that the folders on other disks can be copied.
+     *
+     * @throws DiskFullException if not
+     */
+    public void requireSpace() throws IOException {
+        long bytes = Folders.list(data).stream()
+                .filter(DataReplacement::isOnOwnDisk)
+                .mapToLong(DiskSpace::bytesBelow)
+                .sum();
+        if (DiskSpace.usableBytes(made) < bytes) {
+            throw new DiskFullException(made, DiskSpace.usableBytes(made), bytes);
         }
-        for (Path file : files) {
-            mover.rename(file, to.resolve(file.getFileName()));
+    }
+
+    private void moveAll(Path from, Path to) throws IOException {
+        for (Path file : Folders.list(from)) {
+            Path target = to.resolve(file.getFileName());
+            if (file.equals(kept) || file.equals(made) || file.endsWith(Layout.IDENTITY)) {
+                continue;
+            } else if (isOnOwnDisk(target)) {
+                Folders.replaceContent(file, target);
+            } else if (isOnOwnDisk(file)) {
+                if (Files.notExists(target)) {
+                    Folders.copyAtomically(file, target);
+                }
+                // A killed process may have left the name of the copy unsynced.
+                Directories.sync(to);
+                Folders.clear(file);
+                Directories.sync(file);
+            } else {
+                mover.rename(file, target);
+            }
         }
         Directories.sync(from);
+    }
+
+    /** A link of the operator's, to any other folder, is moved like a file. */
+    private static boolean isOnOwnDisk(Path folder) {
+        return Layout.isDataFolder(folder) && Folders.isPinned(folder);
     }
 }

@@ -1,7 +1,9 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -127,17 +129,23 @@ public final class Directories {
         List<Path> deepestFirst;
         try (Stream<Path> files = Files.walk(root)) {
             deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
         for (Path file : deepestFirst) {
             Files.delete(file);
         }
     }
 
-    /** The files and directories of a tree that are wanted, parents first. */
+    /** The files and directories of a tree that are wanted, parents first. Links to directories are not followed. */
     public static List<Path> files(Path root, Predicate<Path> wanted) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(wanted).sorted().toList();
+        List<Path> files = new ArrayList<>(wanted.test(root) ? List.of(root) : List.of());
+        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path child : Folders.list(root)) {
+                files.addAll(files(child, wanted));
+            }
         }
+        return files;
     }
 
     /** Copies the regular files and directories of a tree, as far as they are wanted. */

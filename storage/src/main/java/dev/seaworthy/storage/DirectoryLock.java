@@ -44,20 +44,20 @@ public final class DirectoryLock implements AutoCloseable {
      * @throws DirectoryInUseException if it is already held, in this process or another
      */
     public static DirectoryLock acquire(Path directory) {
-        return acquire(directory, StandardOpenOption.CREATE);
+        return acquire(directory, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     }
 
     /**
-     * Acquires the lock without creating its file. Returns null if there is no file, because then no process has the
-     * directory open.
+     * Keeps writers out without writing anything, so it works on a read-only disk. Returns null if there is no file,
+     * because then no process has the directory open.
      *
      * @throws DirectoryInUseException if it is already held, in this process or another
      */
     public static DirectoryLock acquireIfExists(Path directory) {
-        return Files.exists(directory.resolve(FILE)) ? acquire(directory, StandardOpenOption.WRITE) : null;
+        return Files.exists(directory.resolve(FILE)) ? acquire(directory, Set.of(StandardOpenOption.READ)) : null;
     }
 
-    private static DirectoryLock acquire(Path directory, StandardOpenOption creating) {
+    private static DirectoryLock acquire(Path directory, Set<StandardOpenOption> options) {
         Path held;
         try {
             held = directory.toRealPath();
@@ -70,8 +70,9 @@ public final class DirectoryLock implements AutoCloseable {
         FileChannel channel = null;
         boolean locked = false;
         try {
-            channel = FileChannel.open(directory.resolve(FILE), creating, StandardOpenOption.WRITE);
-            locked = channel.tryLock() != null;
+            channel = FileChannel.open(directory.resolve(FILE), options);
+            locked =
+                    channel.tryLock(0, Long.MAX_VALUE, /* shared= */ options.contains(StandardOpenOption.READ)) != null;
             if (!locked) {
                 throw inUse(directory, "another process");
             }

@@ -40,7 +40,11 @@ public final class FileBlobStore implements BlobStore {
 
     private final Set<FileDraft> openDrafts = ConcurrentHashMap.newKeySet();
 
-    private FileBlobStore(Path directory) {
+    /** The file that every name stands for; null unless this is the view of one file. */
+    private final Path onlyFile;
+
+    private FileBlobStore(Path directory, Path onlyFile) {
+        this.onlyFile = onlyFile;
         this.directory = directory;
     }
 
@@ -85,12 +89,17 @@ public final class FileBlobStore implements BlobStore {
         } catch (IOException e) {
             throw new StoreException("the snapshots in " + directory + " could not be opened", e);
         }
-        return new FileBlobStore(directory);
+        return new FileBlobStore(directory, null);
     }
 
     /** Opens an existing directory for reading only: deletes no drafts and syncs nothing. */
     public static FileBlobStore view(Path directory) {
-        return new FileBlobStore(directory);
+        return new FileBlobStore(directory, null);
+    }
+
+    /** Reads one file under any name, such as the one that it had before it was set aside. */
+    public static FileBlobStore viewOfFile(Path file) {
+        return new FileBlobStore(file.getParent(), file);
     }
 
     @Override
@@ -203,7 +212,7 @@ public final class FileBlobStore implements BlobStore {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("no name of a blob: " + name);
         }
-        return directory.resolve(name);
+        return onlyFile == null ? directory.resolve(name) : onlyFile;
     }
 
     private void requireUsable() {

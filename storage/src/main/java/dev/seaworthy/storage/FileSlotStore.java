@@ -83,12 +83,17 @@ public final class FileSlotStore implements SlotStore {
     public byte[] read(Slot slot) {
         requireUsable();
         byte[] content = new byte[SLOT_BYTES];
-        try {
-            // Missing bytes at the end count as zeros.
-            files.get(slot).read(0, content, 0, SLOT_BYTES);
-            return content;
-        } catch (IOException e) {
-            throw new StoreException(directory.resolve(slot.fileName()) + " could not be read", e);
+        // An unreadable slot counts as a loss, which stays recorded, so one passing error must not decide that.
+        for (boolean isLast = false; ; isLast = true) {
+            try {
+                // Missing bytes at the end count as zeros.
+                files.get(slot).read(0, content, 0, SLOT_BYTES);
+                return content;
+            } catch (IOException e) {
+                if (isLast) {
+                    throw new StoreException(directory.resolve(slot.fileName()) + " could not be read", e);
+                }
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.leveldb.LevelDbFirstUse;
@@ -106,7 +107,7 @@ public final class LevelDbStore implements OrderedStore {
     public static LevelDbStore create(Path directory, LevelDbOptions options) {
         try {
             Directories.create(directory);
-            if (!Directories.isEmpty(directory)) {
+            if (!Folders.list(directory).isEmpty()) {
                 throw new StoreException("no store is made in " + directory
                         + " because it is not empty: open the store that is there, or name another directory");
             }

@@ -1,12 +1,12 @@
 package dev.seaworthy.storage;
 
-import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.storage.directory.CustomLogFolder;
 import dev.seaworthy.storage.directory.IdentityFile;
 import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.directory.LogLocation;
 import dev.seaworthy.storage.directory.OwnerMarkers;
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.log.BatchCopier;
@@ -163,7 +163,7 @@ public final class LogMigration {
         }
         for (Path folder : folders(data)) {
             if (!folder.equals(to.path())) {
-                Directories.delete(folder);
+                Folders.deleteOrClear(folder);
             }
         }
         Directories.sync(data);
@@ -186,33 +186,23 @@ public final class LogMigration {
     }
 
     private static void copy(OrderedStore source, LogLocation to) throws IOException {
-        Directories.delete(to.path());
+        Folders.deleteOrClear(to.path());
         try {
             try (OrderedStore target = to.create()) {
                 BatchCopier copier = new BatchCopier(target);
                 source.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, copier);
                 copier.flush();
             }
-            try (OrderedStore target = to.openIntact()) {
-                if (!digestOf(target).equals(digestOf(source))) {
-                    throw new StoreException("the log is not migrated because its copy in " + to.path()
-                            + " differs from what was written: look at the disk");
+            BatchCopier.verify(BatchCopier.digestOf(source), () -> {
+                try (OrderedStore target = to.openIntact()) {
+                    return BatchCopier.digestOf(target);
                 }
-            }
+            });
             Directories.sync(to.path());
         } catch (StoreException e) {
-            Directories.delete(to.path());
+            Folders.deleteOrClear(to.path());
             throw e;
         }
-    }
-
-    private static String digestOf(OrderedStore store) {
-        Digest digest = new Digest();
-        store.scan(
-                KeyLayout.BEFORE_ALL,
-                KeyLayout.AFTER_ALL,
-                (key, value) -> digest.add(key).add(value));
-        return digest.hex();
     }
 
     /** Not the whole directory: on a file system of its own, it has a {@code lost+found} that belongs to root. */

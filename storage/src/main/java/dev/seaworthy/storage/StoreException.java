@@ -8,6 +8,10 @@ import java.nio.file.FileSystemException;
 public class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** Ends the advice to replace a replica. */
+    static final String IF_LAST_COPY = ". If no majority is left, keep the directory instead: `seaworthy"
+            + " storage inspect` lists what is intact, and how to recover it";
+
     /** What failed and what to do about it. */
     public StoreException(String message) {
         super(message);

@@ -23,8 +23,9 @@
  *       is never mistaken for a new one.
  * </ul>
  *
- * <p>The package has no threads and no clock; {@code dev.seaworthy.storage.thread} adds them. The packages {@code log},
- * {@code snapshot}, {@code leveldb} and {@code segment} have the parts of these classes.
+ * <p>The package has no threads and no clock; {@code dev.seaworthy.storage.thread} adds them. It holds only the
+ * released types. Their parts are in subpackages, from {@code files} and {@code records} over the stores to
+ * {@code directory} and {@code repair}.
  *
  * <p>{@link dev.seaworthy.storage.DataDirectory} creates and opens a member's data,
  * {@link dev.seaworthy.storage.Inspector} examines it, and {@link dev.seaworthy.storage.LogMigration} moves its log to

@@ -16,12 +16,14 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -193,10 +195,11 @@ class CompactedEntriesTest {
         damageThemInATable(rotates);
 
         assertTrue(Inspector.verify(data).isDamaged());
-        assertEquals(
-                ENTRIES - 500,
-                StoppedReplica.read(data, files -> files.log().read(1, 2 * ENTRIES))
-                        .size());
+        try (Salvage salvage = Salvage.ofStopped(data)) {
+            List<LogEntry> kept = new ArrayList<>();
+            salvage.ofMember().log().forEachBatch(kept::addAll);
+            assertEquals(ENTRIES - 500, kept.size());
+        }
     }
 
     @Tag("slow")

@@ -98,7 +98,7 @@ class FreeSpaceTest {
 
             LogMigration.upgradeFormat(data);
 
-            assertEquals(node, FileOwner.of(log.resolve("db-000002")));
+            assertEquals(node, FileOwner.of(log.resolve("db-000003")));
         }
     }
 

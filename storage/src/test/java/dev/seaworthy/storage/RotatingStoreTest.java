@@ -163,13 +163,13 @@ class RotatingStoreTest {
         try (RotatingStore store = open()) {
             store.splitFirstDatabase();
         }
-        assertEquals(List.of(1L, 2L, 3L, 4L), databases());
+        assertEquals(List.of(1L, 2L, 3L, 5L), databases());
         try (OrderedStore store = open()) {
             assertEquals(before, pairs(store));
             deleteBefore(store, entries - 1);
             store.reclaimSpace();
         }
-        assertEquals(List.of(3L, 5L), databases());
+        assertEquals(List.of(3L, 6L), databases());
     }
 
     @Test

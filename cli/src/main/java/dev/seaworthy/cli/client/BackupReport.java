@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.client;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
@@ -7,15 +8,17 @@ import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.TerminalEscaper;
-import dev.seaworthy.cli.recovery.BackupFiles;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
+import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,7 +47,7 @@ record BackupReport(CommandSpec spec) {
             try (progress) {
                 files = BackupFiles.verify(path, progress);
             }
-            files.print(name, spec.commandLine().getOut(), json);
+            printGroups(files, name, spec.commandLine().getOut(), json);
             return files.lost().isEmpty() ? ExitCode.CLEAN : ifIncomplete;
         });
     }
@@ -140,5 +143,41 @@ record BackupReport(CommandSpec spec) {
         } else if (skipHashCheck) {
             printError("warning: the checksum of " + file + " was not verified, only its structure");
         }
+    }
+
+    /** Prints a summary, under the name that the file or folder has or is about to get. */
+    private static void printGroups(BackupFiles files, Path name, PrintWriter out, boolean json) {
+        long bytes = files.backups().stream().mapToLong(BackupFiles.Item::bytes).sum();
+        GroupBackup first = files.backups().get(0).head();
+        if (json) {
+            ObjectNode all = Json.object()
+                    .put("file", name.toString())
+                    .put("clusterId", first.clusterId())
+                    .put("bytes", bytes);
+            ArrayNode groups = all.putArray("groups");
+            files.backups().stream()
+                    .map(BackupFiles.Item::head)
+                    .forEach(it -> groups.addObject()
+                            .put("group", it.groupId())
+                            .put("node", it.nodeId())
+                            .put("term", it.last().term())
+                            .put("index", it.last().index())
+                            .put("stale", it.stale()));
+            files.lost().forEach(all.putArray("lost")::add);
+            Json.print(out, all);
+            return;
+        }
+        out.println(name + (files.lost().isEmpty() ? ": valid; " : ": incomplete; ") + bytes + " bytes, "
+                + (Files.isDirectory(files.path())
+                        ? "the catalog and "
+                                + NumberFormats.count(files.backups().size() - 1L, "group") + " of cluster "
+                                + first.clusterId()
+                        : BackupFiles.describe(first)));
+        files.backups().stream()
+                .map(BackupFiles.Item::head)
+                .filter(GroupBackup::stale)
+                .forEach(it -> out.println(
+                        "  saved without a quorum, and may lack later writes: " + BackupFiles.describe(it)));
+        files.lost().forEach(groupId -> out.println("  group " + groupId + " is missing: no replica was found"));
     }
 }

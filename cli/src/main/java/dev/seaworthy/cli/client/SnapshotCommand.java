@@ -9,13 +9,13 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
-import dev.seaworthy.cli.recovery.BackupFiles;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.etcd.groups.GroupSnapshotResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.backup.Backup;
 import java.io.IOException;
@@ -142,9 +142,9 @@ public final class SnapshotCommand implements Runnable {
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
         BackupReport report = new BackupReport(spec);
         try {
-            if (Files.exists(AtomicFileCreator.partOf(to)) && Files.isSameFile(from, AtomicFileCreator.partOf(to))) {
+            if (Files.exists(BackupFiles.partOf(to)) && Files.isSameFile(from, BackupFiles.partOf(to))) {
                 throw new BadInputException(
-                        to + " is first written as " + AtomicFileCreator.partOf(to) + ": choose another name for it");
+                        to + " is first written as " + BackupFiles.partOf(to) + ": choose another name for it");
             }
         } catch (IOException e) {
             return report.failed(e);

@@ -10,10 +10,10 @@ import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.cli.etcdflags.InitialCluster;
 import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.cli.node.RevisionBump;
-import dev.seaworthy.cli.recovery.BackupFiles;
-import dev.seaworthy.cli.recovery.GroupRestore;
+import dev.seaworthy.cli.recovery.RestoreOptions;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.service.backup.RestorePlan;
@@ -114,7 +114,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     private RevisionBump bump;
 
     @Mixin
-    private GroupRestore groups;
+    private RestoreOptions groups;
 
     @Mixin
     private ClientOptions options;

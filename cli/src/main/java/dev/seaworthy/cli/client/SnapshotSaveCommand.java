@@ -6,18 +6,20 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.cli.node.StoppedMember;
-import dev.seaworthy.cli.recovery.GroupSave;
+import dev.seaworthy.cli.node.StateMachineClass;
+import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.cli.recovery.GroupSelection;
+import dev.seaworthy.cli.recovery.Terminal;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
-import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.service.repair.StoppedMember;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +76,14 @@ final class SnapshotSaveCommand implements Callable<Integer> {
             description = "With --data: the state machine of a member, as for 'seaworthy node'; default: none.")
     private String stateMachine;
 
+    @Option(names = "--accept-damage", description = "With the --data of a member: " + Consent.DAMAGE)
+    private boolean acceptDamage;
+
+    @Option(
+            names = "--accept-damaged-database",
+            description = "With the --data of a member: " + Consent.DAMAGED_DATABASE)
+    private boolean acceptDamagedDatabase;
+
     @Mixin
     private GroupSelection groups;
 
@@ -82,6 +92,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
 
     private BackupReport report;
     private ByteProgress progress;
+    private Terminal terminal;
 
     @Override
     public Integer call() {
@@ -93,6 +104,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         }
         report = new BackupReport(spec);
         progress = new ByteProgress(options.err(), parent.context);
+        terminal = new Terminal(options, progress, Consent.accepting(acceptDamage, acceptDamagedDatabase));
         return AtomicFileCreator.create(
                 file,
                 part -> data == null
@@ -102,23 +114,21 @@ final class SnapshotSaveCommand implements Callable<Integer> {
 
     private int fromDirectory(Path part) throws IOException {
         if (groups.isGiven()) {
-            new GroupSave(groups, allowStale, progress).fromDirectory(data, part, report::printError);
+            new GroupSave(groups.one(), allowStale, terminal).fromDirectory(data, part);
             return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
         }
-        if (HostDirectory.isOfHost(data)) {
-            throw new BadInputException(data + " belongs to a host of many groups: give --group or --all-groups");
+        try (StoppedMember member = new StoppedMember(data, terminal)) {
+            member.save(StateMachineClass.instantiate(stateMachine), part);
         }
-        StoppedMember.save(data, stateMachine, part, progress);
         progress.erase();
-        return Backup.checksumMatches(part)
-                ? report.print(file, Backup.summarize(part), options.json(), /* stale= */ true)
-                : report.invalidSnapshot(file + " was damaged while it was written: use another disk");
+        return report.print(file, Backup.summarize(part), options.json(), /* stale= */ true);
     }
 
     private int fromCluster(KvClient client, Path part) throws IOException {
         try {
             if (groups.isGiven()) {
-                new GroupSave(groups, allowStale, progress).fromHosts(client, options, part);
+                terminal.call(
+                        client, hosts -> new GroupSave(groups.one(), allowStale, terminal).fromHosts(hosts, part));
                 return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
             }
             return download(client, allowStale ? 0 : currentRevision(client), part);

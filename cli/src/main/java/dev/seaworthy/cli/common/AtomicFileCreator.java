@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.common;
 
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -28,7 +29,7 @@ public final class AtomicFileCreator {
             try {
                 return writeAndRename(file, writing);
             } finally {
-                boolean unusedPart = partOf(file).toFile().delete();
+                boolean unusedPart = BackupFiles.partOf(file).toFile().delete();
                 boolean unusedLock = lock.toFile().delete();
             }
         } catch (NoSuchFileException | AccessDeniedException e) {
@@ -43,16 +44,11 @@ public final class AtomicFileCreator {
         }
     }
 
-    /** The name of a file while it is written. It is always the same, so that killed commands leave only one. */
-    public static Path partOf(Path file) {
-        return file.resolveSibling(file.getFileName() + ".part");
-    }
-
     private static int writeAndRename(Path file, ToIntFunction<Path> writing) throws IOException {
-        int code = writing.applyAsInt(partOf(file));
+        int code = writing.applyAsInt(BackupFiles.partOf(file));
         if (code == ExitCode.CLEAN) {
             requireAbsent(file);
-            Directories.rename(partOf(file), file);
+            Directories.rename(BackupFiles.partOf(file), file);
         }
         return code;
     }

@@ -1,6 +1,6 @@
 package dev.seaworthy.cli.common;
 
-import dev.seaworthy.service.backup.BackupProgress;
+import dev.seaworthy.server.repair.BackupProgress;
 import java.io.PrintWriter;
 
 /** Shows on standard error how many bytes a long command has processed. Called by one thread at a time. */

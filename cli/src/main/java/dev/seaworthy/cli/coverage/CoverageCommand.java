@@ -81,13 +81,13 @@ public final class CoverageCommand implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         try (CoverageRun run = new CoverageRun()) {
-            runSeeds(run);
+            boolean isClean = runSeeds(run);
             if (json) {
                 Json.print(spec.commandLine().getOut(), toJson(run.coverage()));
             } else {
                 print(spec.commandLine().getOut(), run.coverage());
             }
-            return failed.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
+            return isClean ? ExitCode.CLEAN : ExitCode.FOUND;
         } catch (IOException failure) {
             throw new BadInputException("cannot read the classes of Seaworthy: " + failure.getMessage(), failure);
         }
@@ -107,7 +107,8 @@ public final class CoverageCommand implements Callable<Integer> {
         }
     }
 
-    private void runSeeds(CoverageRun run) {
+    /** Returns whether all are clean. */
+    boolean runSeeds(CoverageRun run) {
         AtomicLong next = new AtomicLong(seeds.from());
         ProgressLine progress = new ProgressLine(
                 spec.commandLine().getErr(),
@@ -130,6 +131,7 @@ public final class CoverageCommand implements Callable<Integer> {
             workers.runAll(Collections.nCopies(threads, job));
         }
         progress.erase();
+        return failed.isEmpty();
     }
 
     private void runSeed(CoverageRun run, long seed) {

@@ -4,11 +4,14 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.CommandContext;
-import dev.seaworthy.cli.recovery.CatalogRecover;
 import dev.seaworthy.cli.recovery.Consent;
-import dev.seaworthy.cli.recovery.GroupRecover;
 import dev.seaworthy.cli.recovery.GroupSelection;
+import dev.seaworthy.cli.recovery.Terminal;
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.server.repair.CatalogRecover;
+import dev.seaworthy.server.repair.GroupRecover;
+import dev.seaworthy.server.repair.HostFiles;
+import dev.seaworthy.service.KvClient;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,7 +97,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         if (!groups.isGiven()) {
             try (ByteProgress progress = new ByteProgress(options.err(), context)) {
-                return onFiles(() -> member.run(consent, options.json(), progress));
+                return onFiles(() -> member.run(new Terminal(options, progress, consent), options.json()));
             }
         }
         if (member.isGiven()) {
@@ -107,10 +110,21 @@ public final class RecoverCommand implements Callable<Integer> {
                             : "groups are recovered on running hosts: give --endpoints instead of --data");
         }
         try (ByteProgress progress = new ByteProgress(options.err(), context)) {
-            return options.run(client -> onFiles(() -> ofCatalog
-                    ? new CatalogRecover(consent, member.directory, lost, options, progress).run(client)
-                    : new GroupRecover(consent, folder, hosts, lost, options, progress).run(groups, client)));
+            return options.run(
+                    client -> onFiles(() -> onHosts(ofCatalog, client, new Terminal(options, progress, consent))));
         }
+    }
+
+    private int onHosts(boolean ofCatalog, KvClient client, Terminal terminal) throws IOException {
+        terminal.call(
+                client,
+                ofCatalog
+                        ? new CatalogRecover(terminal, new HostFiles.InDirectory(member.directory), lost)::run
+                        : endpoints -> new GroupRecover(terminal, folder, hosts, lost).run(groups.one(), endpoints));
+        if (terminal.isIdle() && !options.json()) {
+            options.out().println("Every group has a quorum.");
+        }
+        return terminal.finish();
     }
 
     private interface Recovery {

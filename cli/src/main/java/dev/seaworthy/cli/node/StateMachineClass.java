@@ -7,14 +7,14 @@ import dev.seaworthy.service.application.UserMachine;
 import java.lang.reflect.InvocationTargetException;
 
 /** Creates the state machine that {@code --state-machine} names. */
-final class StateMachineClass {
+public final class StateMachineClass {
     private StateMachineClass() {}
 
     /**
      * @param name null if the option is not set
      * @throws BadInputException if there is no such class, or it cannot be used
      */
-    static UserMachine instantiate(String name) {
+    public static UserMachine instantiate(String name) {
         if (name == null) {
             return UserMachine.NONE;
         }

@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.node;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.CommandContext;
@@ -20,6 +21,8 @@ import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -135,35 +138,66 @@ public final class StorageCommand implements Runnable {
         }
     }
 
+    /** @param hasLost whether a replica has lost entries, which an earlier start may have found already */
+    private record Findings(ObjectNode json, Consumer<PrintWriter> text, boolean isDamaged, boolean hasLost) {}
+
     private int printInspection(Path directory, Long groupId, boolean contents, boolean json) {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            if (groupId != null || HostDirectory.isOfHost(directory)) {
-                return printHost(directory, groupId, contents, json);
-            }
-            Inspection found = contents ? Inspector.verify(directory) : Inspector.inspect(directory);
-            String logStore = DataDirectory.logStoreOf(directory).word();
+            Findings found = examine(directory, groupId, contents);
+            Optional<SalvageReport> intact = Optional.of(directory)
+                    .filter(it -> found.isDamaged() || found.hasLost())
+                    .map(it -> SalvageReport.of(it, groupId));
             long stateBytes = DiskUsage.bytes(directory.resolve(StateDirectory.NAME));
             if (json) {
-                Json.print(
-                        out,
-                        StorageReport.toJson(found).put("logStore", logStore).put("durableStateBytes", stateBytes));
+                intact.ifPresent(it -> it.addTo(found.json()));
+                Json.print(out, found.json().put("durableStateBytes", stateBytes));
             } else {
-                StorageReport.print(out, found);
-                out.println("  log store " + logStore);
+                found.text().accept(out);
                 printOtherFiles(directory, stateBytes, out);
+                intact.ifPresent(it -> it.print(out));
             }
             return found.isDamaged() ? ExitCode.FOUND : ExitCode.CLEAN;
-        } catch (AmnesiaException e) {
-            if (json) {
-                Json.print(out, StorageReport.toJson(e.verdict()));
-            } else {
-                out.println("AMNESIA: " + e.getMessage());
-            }
-            return ExitCode.FOUND;
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         }
+    }
+
+    private Findings examine(Path directory, Long groupId, boolean contents) {
+        try {
+            return groupId != null || HostDirectory.isOfHost(directory)
+                    ? examineHost(directory, groupId, contents)
+                    : examineMember(directory, contents);
+        } catch (AmnesiaException e) {
+            return new Findings(
+                    StorageReport.toJson(e.verdict()), out -> out.println("AMNESIA: " + e.getMessage()), true, true);
+        }
+    }
+
+    private static Findings examineMember(Path directory, boolean contents) {
+        Inspection found = contents ? Inspector.verify(directory) : Inspector.inspect(directory);
+        String logStore = DataDirectory.logStoreOf(directory).word();
+        Consumer<PrintWriter> text = out -> {
+            StorageReport.print(out, found);
+            out.println("  log store " + logStore);
+        };
+        return new Findings(
+                StorageReport.toJson(found).put("logStore", logStore), text, found.isDamaged(), isRecovering(found));
+    }
+
+    private Findings examineHost(Path directory, Long groupId, boolean contents) {
+        try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), context)) {
+            HostStorageReport report = HostStorageReport.of(directory, groupId, contents, progress);
+            return new Findings(
+                    report.toJson(),
+                    report::print,
+                    !report.verdict().opens() || report.verdict() instanceof Verdict.Damaged,
+                    report.replicas().values().stream().anyMatch(StorageCommand::isRecovering));
+        }
+    }
+
+    private static boolean isRecovering(Inspection replica) {
+        return replica.hardState() != null && replica.hardState().recovering();
     }
 
     private static void printOtherFiles(Path directory, long stateBytes, PrintWriter out) {
@@ -172,23 +206,5 @@ public final class StorageCommand implements Runnable {
             out.println(
                     "  durable state machine of " + NumberFormats.count(stateBytes) + " bytes, which was not examined");
         }
-    }
-
-    private int printHost(Path directory, Long groupId, boolean contents, boolean json) {
-        PrintWriter out = spec.commandLine().getOut();
-        HostStorageReport report;
-        try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), context)) {
-            report = HostStorageReport.of(directory, groupId, contents, progress);
-        }
-        long stateBytes = DiskUsage.bytes(directory.resolve(StateDirectory.NAME));
-        if (json) {
-            Json.print(out, report.toJson().put("durableStateBytes", stateBytes));
-        } else {
-            report.print(out);
-            printOtherFiles(directory, stateBytes, out);
-        }
-        return report.verdict().opens() && !(report.verdict() instanceof Verdict.Damaged)
-                ? ExitCode.CLEAN
-                : ExitCode.FOUND;
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.recovery;
 
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.storage.remedy.Remedy;
 import java.io.PrintWriter;
 import picocli.CommandLine.Option;
 
@@ -8,6 +9,12 @@ import picocli.CommandLine.Option;
 public final class Consent {
     /** What has to be typed. */
     public static final String WORDS = "the others are permanently lost";
+
+    public static final String DAMAGE = "Go on even if the survivor may have lost entries, with its newest"
+            + " intact snapshot or database and the sound entries after it.";
+    public static final String DAMAGED_DATABASE =
+            "Go on even if the database of a durable state machine fails its verification or"
+                    + " has lost commands. One that cannot be opened is replaced by an empty one.";
 
     /** What releases before 0.3.0 asked for, and runbooks still contain. */
     private static final String EARLIER_WORDS = "the others are gone for good";
@@ -21,20 +28,27 @@ public final class Consent {
     @Option(names = "--confirm", paramLabel = "WORDS", description = "The words \"" + WORDS + "\".")
     private String confirmation;
 
-    @Option(
-            names = "--accept-damage",
-            description = "Go on even if the survivor's log has lost entries, with the part before the damage. For a "
-                    + "member without temporary space for a copy of the log, this cuts the log itself.")
+    @Option(names = "--accept-damage", description = DAMAGE)
     private boolean acceptDamage;
+
+    @Option(names = "--accept-damaged-database", description = DAMAGED_DATABASE)
+    private boolean acceptDamagedDatabase;
+
+    /** For a command that needs no confirmation. */
+    public static Consent accepting(boolean damage, boolean damagedDatabase) {
+        Consent consent = new Consent();
+        consent.acceptDamage = damage;
+        consent.acceptDamagedDatabase = damagedDatabase;
+        return consent;
+    }
 
     /** Whether the recovery may be carried out. */
     public boolean isGiven() {
         return forceNewCluster && (WORDS.equals(confirmation) || EARLIER_WORDS.equals(confirmation));
     }
 
-    /** Whether it may use a survivor that has lost entries. */
-    public boolean acceptsDamage() {
-        return acceptDamage;
+    boolean accepts(Remedy.Accept loss) {
+        return loss == Remedy.Accept.DAMAGE ? acceptDamage : acceptDamagedDatabase;
     }
 
     /** Ends the description of a recovery that was not confirmed, and returns the exit code. */

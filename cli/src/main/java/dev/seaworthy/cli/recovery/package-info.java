@@ -1,6 +1,2 @@
-/**
- * What the commands {@code snapshot} and {@code recover} do with a cluster of hosts.
- * {@link dev.seaworthy.cli.recovery.BackupFiles} describes the files; the format and the choice among survivors are in
- * {@link dev.seaworthy.server.recovery}.
- */
+/** The options and the output that {@code snapshot} and {@code recover} share. */
 package dev.seaworthy.cli.recovery;

@@ -8,14 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.repair.GroupBackups;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -162,7 +168,7 @@ class GroupRecoveryTest {
     }
 
     @Test
-    void damagedSnapshotCostsABackupOfAllGroupsOnlyThatGroup() throws Exception {
+    void logMakesUpForADamagedSnapshot() throws Exception {
         start("own", 1, false);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
@@ -179,8 +185,30 @@ class GroupRecoveryTest {
 
         Shell.Outcome saved = run("snapshot save ~/all --all-groups --allow-stale --json --data ~/own/host-1");
 
-        assertEquals("[7]", saved.expect(0).json().get("lost").toString());
-        Shell.run("snapshot", "verify", home + "/all/group-8").expect(0);
+        assertEquals("[]", saved.expect(0).json().get("lost").toString());
+        cluster.restart(1);
+        run("snapshot restore ~/all/group-7 --group 9").expect(0);
+        run("recover --group 7 --accept-damage").expect(0);
+        assertEquals(List.of(1L, 1L), List.of(cluster.read(7), cluster.read(9)));
+    }
+
+    @Test
+    void programSavesAndRestoresGroups() throws Exception {
+        start("own", 1, true);
+        createWithOneCommand(7, 1L);
+        try (GroupBackups backups = new GroupBackups(
+                List.of(HostPort.parse(cluster.clientAddress(1))), Optional.empty(), Duration.ofSeconds(30))) {
+            backups.saveAll(home.resolve("all"));
+            cluster.execute(7, "add");
+            backups.save(7, home.resolve("one"));
+            assertThrows(FileAlreadyExistsException.class, () -> backups.save(7, home.resolve("one")));
+            assertThrows(
+                    StoreException.class, () -> backups.restore(home.resolve("all"), GroupBackups.IfExists.REFUSE));
+
+            backups.restore(home.resolve("all"), GroupBackups.IfExists.REPLACE);
+            backups.restoreAs(home.resolve("one"), 8, List.of(1L), GroupBackups.IfExists.REFUSE);
+        }
+        assertEquals(List.of(1L, 2L), List.of(cluster.read(7), cluster.read(8)));
     }
 
     @Test
@@ -204,10 +232,10 @@ class GroupRecoveryTest {
         cluster.flipMarkedEntry(1, ".log");
         assertEquals(
                 "damaged", inspect().expect(1).json().at("/groups/1/verdict").asText());
-        assertFails(2, "recover --group 0 --data ~/own/host-1", "give --accept-damage");
+        assertFails(2, "recover --group 0 --data ~/own/host-1", Remedy.Accept.DAMAGE.text());
         run("recover --group 0 --data ~/own/host-1 --accept-damage").expect(0);
         cluster.restart(1);
-        assertFails(2, "recover --all-groups", "give --accept-damage");
+        assertFails(2, "recover --all-groups", Remedy.Accept.DAMAGE.text());
         String status = run("status").expect(1).out();
         assertTrue(status.contains("run 'seaworthy recover --force-new-cluster --group 7 --accept-damage'"), status);
         run("recover --all-groups --accept-damage").expect(0);
@@ -362,13 +390,13 @@ class GroupRecoveryTest {
         cluster.stop(1);
         cluster.flipMarkedEntry(1, ".sst");
         cluster.restart(1);
-        assertFails(2, "recover --group 7", "'snapshot save --data'");
+        assertFails(2, "recover --group 7", Remedy.Accept.DAMAGE.text());
         cluster.stop(1);
 
         assertTrue(run("snapshot save ~/rest --group 7 --allow-stale --data ~/own/host-1")
                 .expect(0)
                 .err()
-                .contains("has lost its log"));
+                .contains("may have lost entries"));
         cluster.restart(1);
         run("snapshot restore ~/rest --replace").expect(0);
         assertEquals(durable ? 2 : 1, cluster.read(7));

@@ -11,8 +11,8 @@ import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
-import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.repair.Salvage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class MixedDirectoryTest {
         String cause = folder + " has data of cluster -41";
         assertRefused(data, cause, () -> run(data));
         assertRefused(data, cause, () -> Inspector.verify(data));
-        assertRefused(data, cause, () -> StoppedReplica.read(data, files -> null));
+        assertRefused(data, cause, () -> Salvage.ofStopped(data));
         assertRefused(data, cause, () -> LogMigration.upgradeFormat(data));
 
         swap(old.resolve(folder), data.resolve(folder));

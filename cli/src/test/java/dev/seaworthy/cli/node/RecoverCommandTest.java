@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
@@ -23,10 +22,9 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
-import dev.seaworthy.storage.StoppedReplica;
-import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.RuntimeMarker;
+import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -139,12 +137,12 @@ class RecoverCommandTest {
     }
 
     @Test
-    void backupOfAnUnreadableLogNamesTheLastResort() throws IOException {
+    void backupOfADirectoryWithNothingIntactSaysSo() throws IOException {
         Directories.delete(data.resolve("segments"));
 
         String error = saveBackup().expect(2).err();
 
-        assertTrue(error.contains("cannot read") && error.contains("recover --accept-damage"), error);
+        assertTrue(error.contains("'segments' is missing") && error.contains(new Remedy.UseOtherCopy().text()), error);
     }
 
     @Test
@@ -168,7 +166,6 @@ class RecoverCommandTest {
             sparse.setLength(8L << 40);
         }
         assertTrue(recover().expect(2).err().contains("takes a copy of its log"));
-        assertThrows(StoreException.class, () -> StoppedReplica.read(data, StoppedReplica::log));
         assertTrue(recover("--accept-damage").expect(0).out().contains("with 3 keys"));
     }
 

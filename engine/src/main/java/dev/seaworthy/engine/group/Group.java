@@ -81,6 +81,7 @@ final class Group implements Transport {
     private long leaderTerm;
     private boolean caches;
     private boolean halted;
+    private boolean hasDiverged;
     private boolean stopped;
     private String detail = "";
     private List<Divergence> divergences = List.of();
@@ -97,6 +98,11 @@ final class Group implements Transport {
 
     boolean isRunning() {
         return replica != null;
+    }
+
+    /** Whether it has halted because it differs from the majority. */
+    boolean hasDiverged() {
+        return hasDiverged;
     }
 
     boolean isHalted() {
@@ -411,6 +417,8 @@ final class Group implements Transport {
 
     private void halt(HaltCode code, String evidence) {
         halted = true;
+        hasDiverged = code == HaltCode.DIVERGED;
+        host.halts++;
         detail = evidence;
         end(code, evidence);
         if (stores != null) {

@@ -58,6 +58,35 @@ public final class GroupRecovery {
         return group == null ? 0 : group.id.member().diskId();
     }
 
+    /** Where the most that a host has of a group is. */
+    public enum Source {
+        /** In its replica, if it runs one. */
+        REPLICA,
+        /** Possibly in its files, because the replica has halted or has lost entries. */
+        FILES,
+        /** In the backup that was to become its replica. */
+        UPLOAD,
+        /** Nowhere: the replica differs from the majority. */
+        NONE
+    }
+
+    public Source sourceOf(long groupId) {
+        Group group = host.groups.get(groupId);
+        if (group == null) {
+            return reconciler.restoringReplica(groupId) == null ? Source.REPLICA : Source.UPLOAD;
+        } else if (group.hasDiverged()) {
+            return Source.NONE;
+        }
+        boolean isDamaged = group.isHalted()
+                || position(groupId).filter(ReplicaPosition::recovering).isPresent();
+        return isDamaged && groupId != GroupCatalog.GROUP_ID ? Source.FILES : Source.REPLICA;
+    }
+
+    /** How often a replica has halted in this process. */
+    public long halts() {
+        return host.halts;
+    }
+
     private Optional<Group> running(long groupId) {
         return Optional.ofNullable(host.groups.get(groupId)).filter(Group::isRunning);
     }

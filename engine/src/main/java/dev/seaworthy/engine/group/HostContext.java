@@ -20,6 +20,9 @@ final class HostContext {
     /** The time of the current or last run. */
     long now;
 
+    /** How often a replica has halted. */
+    long halts;
+
     /** How many replicas lead, except the catalog's. */
     int leaders;
 

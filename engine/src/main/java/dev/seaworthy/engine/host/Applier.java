@@ -188,7 +188,7 @@ final class Applier {
                         + ports.stateMachine().lastApplied();
             }
         } catch (IOException | RuntimeException e) {
-            return "the snapshot of entry " + snapshot.last() + " cannot be restored: " + e;
+            return "the snapshot of entry " + snapshot.last().index() + " cannot be restored: " + e;
         }
         appliedIndex = snapshot.last().index();
         appliedTerm = snapshot.last().term();

@@ -57,7 +57,7 @@ final class Application {
     }
 
     void setDatabaseIndex(long index) {
-        pieces = List.of(DurableApplication.encodeSnapshot(index));
+        pieces = index == 0 ? List.of() : List.of(DurableApplication.encodeSnapshot(index));
     }
 
     SnapshotView snapshot() {

@@ -19,6 +19,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.application.LeadershipNotifier;
 import dev.seaworthy.service.application.ListenerThread;
@@ -137,8 +138,9 @@ public final class GroupServer implements AutoCloseable {
             }
             resources.add(listeners::shutdownNow);
             calls = newCalls(wanted, identity.clusterId(), metrics);
-            restorer = new GroupRestorer(calls, space, wanted.inMemory, databases);
-            listen(wanted, tls);
+            HostBackups backups = new HostBackups(wanted.directory, space);
+            restorer = new GroupRestorer(calls, backups, space, wanted.inMemory, databases);
+            listen(wanted, tls, backups);
             client = connect(wanted, tls);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
@@ -189,7 +191,8 @@ public final class GroupServer implements AutoCloseable {
             databases = new DurableGroups(
                     new DurableGroups.Host(clusterId, wanted.nodeId, wanted.directory, thread, running, meters),
                     space,
-                    wanted.durable);
+                    wanted.durable,
+                    DurableGroups.Pools.of(wanted.nodeId));
             return databases;
         }
         LongFunction<? extends StateMachine> factory = wanted.inMemory;
@@ -219,9 +222,9 @@ public final class GroupServer implements AutoCloseable {
                 metrics);
     }
 
-    private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls) throws IOException {
+    private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls, HostBackups files) throws IOException {
         HostPort address = wanted.bound(wanted.ownClientAddress());
-        ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, wanted.directory), wanted);
+        ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
         HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
         Server server = GrpcEndpoints.listen(

@@ -31,7 +31,8 @@ class LeftoverDatabasesTest {
         DurableGroups.Host host = new DurableGroups.Host(42, 1, data, Runnable::run, null, new Meters());
 
         StoreException refusal = assertThrows(
-                StoreException.class, () -> new DurableGroups(host, SpaceBudget.unlimited(), groupId -> null));
+                StoreException.class,
+                () -> new DurableGroups(host, SpaceBudget.unlimited(), groupId -> null, DurableGroups.Pools.of(1)));
 
         assertTrue(refusal.getMessage().contains("could not be listed"), refusal.getMessage());
     }
@@ -50,7 +51,8 @@ class LeftoverDatabasesTest {
                 groupId -> directory -> {
                     opened.add(groupId);
                     throw new IOException("the test needs no database");
-                });
+                },
+                DurableGroups.Pools.of(1));
 
         CountDownLatch attempts = new CountDownLatch(2);
         groups.retainOnly(List.of(), replicaId -> false);

@@ -7,9 +7,8 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
-import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.server.group.BackupCalls;
-import dev.seaworthy.server.recovery.Survivors;
+import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -19,9 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +30,10 @@ import java.util.stream.Stream;
  */
 final class DisasterDrill {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
-    private static final int STEP_TIMEOUTS_MAX = 200;
+    private static final int ATTEMPTS_MAX = 60;
+
+    /** More entries than the other replicas commit meanwhile. */
+    private static final int UNCOMMITTED_ENTRIES = 40;
 
     /** After so many election timeouts, the operator repeats a command that has had no effect. */
     private static final int RETRY_TIMEOUTS = 3;
@@ -42,10 +44,9 @@ final class DisasterDrill {
     private final World world;
     private final HostCluster cluster;
     private final List<SimHost> survivors = new ArrayList<>();
-    private final DrillOperator operator;
     private final List<Long> groupIds;
 
-    /** By group, the newest backup, and the values that it must have. */
+    /** By group, the backup, and the values that a recovery must keep. */
     private final TreeMap<Long, byte[]> backups = new TreeMap<>();
 
     private final TreeMap<Long, List<Long>> required = new TreeMap<>();
@@ -56,13 +57,13 @@ final class DisasterDrill {
     /** The host that runs release 0.3.0, as far as its bundles show; null if none does. */
     private SimHost oldHost;
 
-    private boolean begun;
+    /** Null until the drill begins. */
+    private DrillOperator operator;
+
     private boolean writing;
     private boolean fenced;
     private boolean hasSentRestore;
-    private boolean isDiskFull;
     private boolean haveLostHostsReturned;
-    private boolean returnedForGood;
 
     /** The group that is restored from its old backup although it may have survivors; 0 for none. */
     private long rolledBack;
@@ -74,7 +75,6 @@ final class DisasterDrill {
         world = cluster.world();
         oracle = new DrillOracle(cluster);
         limits = new RecoveryLimitsOracle(world);
-        operator = new DrillOperator(cluster, survivors);
         groupIds = cluster.spec.options().groupsPerHostMax() > 1 ? List.of(1L, 2L) : List.of(1L);
     }
 
@@ -84,7 +84,7 @@ final class DisasterDrill {
 
     /** From then on, the other oracles of hosts get no events. */
     boolean hasBegun() {
-        return begun;
+        return operator != null;
     }
 
     boolean runsOldRelease(long nodeId) {
@@ -111,18 +111,28 @@ final class DisasterDrill {
                 .map(it -> new Member(it.id, it.member().diskId() + 1))
                 .toList();
         cluster.hosts.forEach(it -> it.reinstall(founders.get(it.id - 1), Configuration.ofVoters(founders)));
-        begun = true;
+        operator = new DrillOperator(cluster, survivors);
         writing = true;
         oldHost = draws.percent(50) ? draws.oneOf(cluster.hosts) : null;
         cluster.trace(0, HostCluster.NO_GROUP, () -> "a disaster drill begins, with empty disks");
         survivors.addAll(cluster.hosts);
         survivors.forEach(SimHost::commission);
         write();
-        untilAll(
-                "NOT_CREATED",
-                this::serves,
-                this::create,
-                () -> untilAll("NO_BACKUP", backups::containsKey, this::backUp, () -> later(() -> loseHosts(done))));
+        world.runBlocking(() -> {
+            untilAll("NOT_CREATED", this::serves, this::create);
+            untilAll("NO_BACKUP", backups::containsKey, this::backUp);
+            loseHosts();
+            recover();
+            returnHosts();
+            finish();
+            done.run();
+        });
+    }
+
+    void close() {
+        if (operator != null) {
+            operator.close();
+        }
     }
 
     private void write() {
@@ -139,7 +149,7 @@ final class DisasterDrill {
     }
 
     private void create(long groupId) {
-        List<Long> nodeIds = someSurvivors();
+        List<Long> nodeIds = groupId == 1 && draws.percent(60) ? idsOf(survivors) : someSurvivors();
         survivors.get(0).process.execute(it -> it.createGroup(groupId, nodeIds, outcome -> {}));
     }
 
@@ -153,36 +163,58 @@ final class DisasterDrill {
     private void backUp(long groupId) {
         List<Long> acknowledged =
                 oracle.acknowledged(operator.placement(groupId).orElseThrow());
-        operator.save(
-                groupId,
-                draws.oneOf(operator.survivors(groupId).replicas()),
-                /* allowStale= */ false,
-                backup -> {
-                    oracle.load(backup, acknowledged);
-                    backups.put(groupId, backup);
-                });
-    }
-
-    /** A survivor that was down meanwhile lags behind the others. */
-    private void loseHosts(Runnable done) {
-        limits.exceedBackups(draws.oneOf(survivors), groupIds.get(0));
-        SimHost lagging = draws.oneOf(survivors);
-        lagging.crash();
-        later(() -> {
-            for (int left = draws.below(survivors.size()); left > 0; left--) {
-                lose(survivors.remove(draws.below(survivors.size())));
-            }
-            if (survivors.contains(oldHost)) {
-                SimHost upgraded = oldHost;
-                oldHost = null;
-                failPower(upgraded);
-            }
-            lagging.start();
-            world.after(RETRY_TIMEOUTS * world.timeoutNanos(), () -> recover(done));
+        operator.save(groupId).ifPresent(backup -> {
+            oracle.load(backup, acknowledged);
+            backups.put(groupId, backup);
         });
     }
 
-    private void recover(Runnable done) {
+    private void loseHosts() {
+        limits.exceedBackups(draws.oneOf(survivors), groupIds.get(0));
+        pause(2);
+        boolean diverges = draws.percent(50);
+        SimHost lagging = diverges ? deposeLeader() : draws.oneOf(survivors);
+        lagging.crash();
+        pause(diverges ? 4 * RETRY_TIMEOUTS : 2);
+        for (int left = diverges ? (survivors.size() + 1) / 2 : draws.below(survivors.size());
+                left > 0 && survivors.size() > 1;
+                left--) {
+            SimHost lost = draws.oneOf(survivors.stream()
+                    .filter(it -> !diverges || !it.equals(lagging))
+                    .toList());
+            survivors.remove(lost);
+            lose(lost);
+        }
+        if (survivors.contains(oldHost)) {
+            SimHost upgraded = oldHost;
+            oldHost = null;
+            failPower(upgraded);
+        }
+        world.runFor(RETRY_TIMEOUTS * world.timeoutNanos());
+        lagging.start();
+        world.runFor(RETRY_TIMEOUTS * world.timeoutNanos());
+    }
+
+    /** Gives the leader of the first group a long end of its log that no other replica gets, and crashes it. */
+    private SimHost deposeLeader() {
+        SimHost leader = survivors.stream()
+                .filter(it -> Optional.ofNullable(it.process.host().status(1).replica())
+                        .filter(replica -> replica.leaderId() == it.id)
+                        .isPresent())
+                .findFirst()
+                .orElse(survivors.get(0));
+        List<SimHost> others =
+                survivors.stream().filter(it -> !it.equals(leader)).toList();
+        others.forEach(SimHost::crash);
+        leader.process.execute(host -> IntStream.range(0, UNCOMMITTED_ENTRIES).forEach(i -> oracle.write(host, 1)));
+        world.runFor(world.timeoutNanos());
+        leader.crash();
+        world.runFor(world.timeoutNanos());
+        others.forEach(SimHost::start);
+        return leader;
+    }
+
+    private void recover() {
         for (long groupId : groupIds) {
             required.put(
                     groupId,
@@ -194,89 +226,119 @@ final class DisasterDrill {
         // A replica that restarts without a quorum applies nothing beyond its snapshot.
         survivors.stream().filter(it -> draws.percent(50)).forEach(DisasterDrill::failPower);
         rolledBack = draws.percent(40) ? draws.oneOf(groupIds) : 0;
-        Runnable recoverGroups = () -> untilAll(
+        pause(2);
+        untilAll("CATALOG_NOT_RECOVERED", any -> operator.survivors(CATALOG).canElect(), any -> {
+            fenced = true;
+            operator.recoverCatalog(draws.oneOf(survivors), idsOf(lostHosts()), mayFailPower() ? draws.below(30) : -1);
+        });
+        untilAll(
                 "NOT_RECOVERED",
                 groupId -> serves(groupId) && (groupId != rolledBack || isRestored(groupId)),
-                groupId -> repair(groupId, groupId == rolledBack),
-                () -> returnHosts(done));
-        later(() -> until(
-                "CATALOG_NOT_RECOVERED",
-                () -> operator.survivors(CATALOG).canElect(),
-                this::recoverCatalog,
-                recoverGroups));
+                this::repair);
     }
 
-    private void recoverCatalog() {
-        fenced = true;
-        operator.recoverCatalog(mayFailPower() ? draws.below(30) : -1);
+    private void repair(long groupId) {
+        List<Long> lostIds = draws.percent(70) ? idsOf(lostHosts()) : List.of();
+        boolean isUnknown = operator.placement(groupId).isEmpty();
+        if (isUnknown
+                && survivors.stream()
+                        .anyMatch(it -> it.process.host().recovery().storedReplicaId(groupId) != 0)) {
+            // The hosts have yet to apply their catalog again.
+            return;
+        }
+        if (isUnknown || operator.lost.remove(groupId) || groupId == rolledBack && !isRestored(groupId)) {
+            required.put(groupId, List.of());
+            operator.restore(groupId, someSurvivors(), lostIds);
+        } else {
+            operator.recoverGroups(someSurvivors(), lostIds);
+        }
+    }
+
+    /** Loads a backup that the operator has sent to a host. */
+    ReplicaImage load(long groupId, byte[] backup) {
+        return oracle.load(backup, required.get(groupId));
+    }
+
+    /** Once, lets the lost hosts run for a while before the operator's next call. A survivor may restart meanwhile. */
+    void mayReturnLostHosts() {
+        if (!fenced && !haveLostHostsReturned && draws.percent(60)) {
+            haveLostHostsReturned = true;
+            survivors.stream().filter(it -> draws.percent(30)).forEach(DisasterDrill::failPower);
+            lostHosts().forEach(SimHost::commission);
+            pause(3 * RETRY_TIMEOUTS);
+            lostHosts().forEach(DisasterDrill::lose);
+            pause(2);
+        }
+    }
+
+    /** Delivers a restore amid faults. First it goes to each host that is not to get it, which must refuse it. */
+    Optional<GroupReply<Void>> disturbRestore(SimHost host, BackupCalls.Target target, ReplicaImage image) {
+        mayReturnLostHosts();
+        survivors.stream()
+                .filter(it -> !target.nodeIds().contains((long) it.id))
+                .forEach(it -> restoreAt(it, target, image));
+        if (!hasSentRestore && draws.percent(20)) {
+            limits.restoreOnFullDisk(host, () -> restoreAt(host, target, image));
+        }
+        hasSentRestore = true;
+        if (draws.percent(20)) {
+            host.disk.blobs.setLacksDescriptors(true);
+            world.after(world.timeoutNanos(), () -> host.disk.blobs.setLacksDescriptors(false));
+        }
+        if (mayFailPower()) {
+            SimHost victim = draws.percent(70) ? host : draws.oneOf(survivors);
+            world.after(
+                    draws.logUniform(1 + cluster.spec.hosts().jobNanos() / 8, world.timeoutNanos()),
+                    () -> failPower(victim));
+        }
+        return restoreAt(host, target, image);
+    }
+
+    private Optional<GroupReply<Void>> restoreAt(SimHost host, BackupCalls.Target target, ReplicaImage image) {
+        host.trace("is asked to restore group " + target.groupId() + " on " + target.nodeIds());
+        Optional<GroupReply<Void>> reply = operator.await(host, (calls, done) -> {
+            boolean[] ended = {false};
+            calls.restore(target, image, done.andThen(it -> ended[0] = true));
+            if (!ended[0]) {
+                limits.repeatRestore(host, target, image);
+            }
+        });
+        reply.filter(GroupReply.Done.class::isInstance).ifPresent(it -> oracle.onRestored(host, target));
+        return reply;
+    }
+
+    private void returnHosts() {
+        oldHost = null;
+        lostHosts().forEach(SimHost::commission);
+        survivors.forEach(SimHost::pause);
+        // Each restart of the lost hosts lets them elect leaders of a higher term, if they are a majority.
+        for (int restarts = fenced ? draws.below(6) : 0; restarts > 0; restarts--) {
+            lostHosts().forEach(DisasterDrill::failPower);
+            world.runFor(2 * world.timeoutNanos());
+        }
+        survivors.forEach(SimHost::resume);
+    }
+
+    private void finish() {
+        limits.restoreInvalid(
+                survivors.get(0),
+                operator.placement(1).orElseThrow(),
+                idsOf(cluster.hosts),
+                oracle.load(backups.get(1L), List.of()));
+        world.runFor(2 * RETRY_TIMEOUTS * world.timeoutNanos());
+        writing = false;
+        untilAll("NOT_AT_REST", this::isAtRest, groupId -> {});
+        for (long groupId : groupIds) {
+            GroupPlacement placement = operator.placement(groupId).orElseThrow();
+            oracle.check(placement, operator.survivors(groupId).replicas());
+            if (groupId != rolledBack) {
+                oracle.checkKept(placement, operator.survivors(groupId).replicas(), survivors);
+            }
+        }
     }
 
     private boolean isRestored(long groupId) {
         return operator.placement(groupId).orElseThrow().founders().isEmpty();
-    }
-
-    /** The command begins with a linearizable read of the catalog. */
-    private void repair(long groupId, boolean rollsBack) {
-        survivors
-                .get(0)
-                .process
-                .execute(host -> host.requests().readCatalog(read -> {
-                    if (read instanceof ReadOutcome.Answered) {
-                        world.after(0, () -> restoreIfNeeded(groupId, rollsBack));
-                    }
-                }));
-    }
-
-    private void restoreIfNeeded(long groupId, boolean rollsBack) {
-        Survivors left = operator.survivors(groupId);
-        if (isOpening(groupId) || left.canElect() && (!rollsBack || isRestored(groupId))) {
-            return;
-        }
-        Optional<GroupPlacement> placement = operator.placement(groupId);
-        BackupCalls.Target target = new BackupCalls.Target(
-                groupId,
-                someSurvivors(),
-                placement.map(GroupPlacement::version).orElse(0L),
-                idsOf(draws.percent(70) ? cluster.hosts : survivors));
-        if (rollsBack || placement.isEmpty()) {
-            restore(target, backups.get(groupId), List.of());
-        } else if (left.mostRecent().isEmpty()) {
-            recoverFrom(placement.get(), target, backups.get(groupId), List.of());
-        } else {
-            operator.save(
-                    groupId,
-                    left.mostRecent().get(),
-                    /* allowStale= */ true,
-                    backup -> recoverFrom(placement.get(), target, backup, required.get(groupId)));
-        }
-    }
-
-    private void recoverFrom(GroupPlacement placement, BackupCalls.Target target, byte[] backup, List<Long> values) {
-        boolean returns = !fenced && !haveLostHostsReturned;
-        boolean returnsBeforeFence = returns && draws.percent(60);
-        boolean returnsAfterFence = returns && !returnsBeforeFence;
-        haveLostHostsReturned |= returns;
-        Runnable restore = () -> {
-            backups.put(target.groupId(), backup);
-            returnForAMoment(returnsAfterFence, () -> restore(target, backup, values));
-        };
-        returnForAMoment(returnsBeforeFence, () -> operator.fence(placement, backup, restore));
-    }
-
-    /** Lets the lost hosts run for a while before the operator's next step. A survivor may restart meanwhile. */
-    private void returnForAMoment(boolean returns, Runnable step) {
-        if (!returns) {
-            step.run();
-            return;
-        }
-        List<SimHost> lost = lostHosts();
-        long nanos = draws.between(1, 3 * RETRY_TIMEOUTS * world.timeoutNanos());
-        world.after(0, () -> {
-            survivors.stream().filter(it -> draws.percent(30)).forEach(DisasterDrill::failPower);
-            lost.forEach(SimHost::commission);
-        });
-        world.after(nanos, () -> lost.stream().filter(it -> !returnedForGood).forEach(DisasterDrill::lose));
-        world.after(nanos + draws.between(0, 2 * world.timeoutNanos()), step);
     }
 
     private List<SimHost> lostHosts() {
@@ -300,41 +362,6 @@ final class DisasterDrill {
                         it.storedReplicaId(groupId) != 0 && it.position(groupId).isEmpty());
     }
 
-    private void restore(BackupCalls.Target target, byte[] backup, List<Long> values) {
-        if (isDiskFull) {
-            return;
-        }
-        ReplicaImage image = oracle.load(backup, values);
-        SimHost host = cluster.host(target.nodeIds().get(0));
-        isDiskFull = !hasSentRestore && draws.percent(20);
-        hasSentRestore = true;
-        if (isDiskFull) {
-            limits.restoreOnFullDisk(
-                    host,
-                    () -> operator.restore(target, image),
-                    () -> operator.placement(target.groupId())
-                            .filter(it -> DrillOracle.replicaIdOf(it) > target.replacedVersion())
-                            .isPresent(),
-                    () -> isDiskFull = false);
-        } else {
-            operator.restore(target, image);
-            disturbRestore(host);
-        }
-    }
-
-    private void disturbRestore(SimHost host) {
-        if (draws.percent(20)) {
-            host.disk.blobs.setLacksDescriptors(true);
-            world.after(world.timeoutNanos(), () -> host.disk.blobs.setLacksDescriptors(false));
-        }
-        if (mayFailPower()) {
-            SimHost victim = draws.percent(70) ? host : draws.oneOf(survivors);
-            world.after(
-                    draws.logUniform(1 + cluster.spec.hosts().jobNanos() / 8, world.timeoutNanos()),
-                    () -> failPower(victim));
-        }
-    }
-
     private boolean mayFailPower() {
         return draws.percent(50) && powerFailuresLeft-- > 0;
     }
@@ -342,51 +369,6 @@ final class DisasterDrill {
     private static void failPower(SimHost host) {
         host.crash();
         host.start();
-    }
-
-    private void returnHosts(Runnable done) {
-        List<SimHost> lost = lostHosts();
-        returnedForGood = true;
-        oldHost = null;
-        lost.stream().filter(it -> !it.isInService()).forEach(SimHost::commission);
-        survivors.forEach(SimHost::pause);
-        runAlone(lost, fenced ? draws.below(6) : 0, () -> {
-            survivors.forEach(SimHost::resume);
-            finish(done);
-        });
-    }
-
-    /** Each restart of the lost hosts lets them elect leaders of a higher term, if they are a majority. */
-    private void runAlone(List<SimHost> lost, int restarts, Runnable then) {
-        if (restarts == 0) {
-            then.run();
-            return;
-        }
-        lost.forEach(DisasterDrill::failPower);
-        world.after(2 * world.timeoutNanos(), () -> runAlone(lost, restarts - 1, then));
-    }
-
-    private void finish(Runnable done) {
-        limits.restoreInvalid(
-                survivors.get(0),
-                operator.placement(1).orElseThrow(),
-                idsOf(cluster.hosts),
-                oracle.load(backups.get(1L), List.of()));
-        world.after(2 * RETRY_TIMEOUTS * world.timeoutNanos(), () -> {
-            writing = false;
-            untilAll("NOT_AT_REST", this::isAtRest, groupId -> {}, () -> {
-                groupIds.forEach(it -> oracle.check(
-                        operator.placement(it).orElseThrow(),
-                        operator.survivors(it).replicas()));
-                groupIds.stream()
-                        .filter(it -> it != rolledBack)
-                        .forEach(it -> oracle.checkKept(
-                                operator.placement(it).orElseThrow(),
-                                operator.survivors(it).replicas(),
-                                survivors));
-                done.run();
-            });
-        });
     }
 
     private boolean isAtRest(long groupId) {
@@ -419,38 +401,19 @@ final class DisasterDrill {
                 .toList();
     }
 
-    private void later(Runnable step) {
-        world.after(draws.between(1, 2 * world.timeoutNanos()), step);
+    private void pause(int timeoutsMax) {
+        world.runFor(draws.between(1, timeoutsMax * world.timeoutNanos()));
     }
 
     /** Takes the groups one after another. */
-    private void untilAll(String failure, Predicate<Long> goal, Consumer<Long> attempt, Runnable then) {
-        until(
-                failure,
-                () -> groupIds.stream().allMatch(goal),
-                () -> groupIds.stream().filter(goal.negate()).findFirst().ifPresent(attempt),
-                then);
-    }
-
-    private void until(String failure, BooleanSupplier goal, Runnable attempt, Runnable then) {
-        poll(0, failure, goal, attempt, then);
-    }
-
-    private void poll(int timeouts, String failure, BooleanSupplier goal, Runnable attempt, Runnable then) {
-        if (goal.getAsBoolean()) {
-            then.run();
-        } else if (timeouts == STEP_TIMEOUTS_MAX) {
-            world.report(
-                    DrillOracle.DISASTER,
-                    failure,
-                    "a step of the drill has failed for ",
-                    timeouts,
-                    " election timeouts");
-        } else {
-            if (timeouts % RETRY_TIMEOUTS == 0) {
-                attempt.run();
+    private void untilAll(String failure, Predicate<Long> goal, Consumer<Long> attempt) {
+        for (int timeouts = 0; !groupIds.stream().allMatch(goal); timeouts++) {
+            if (timeouts == ATTEMPTS_MAX * RETRY_TIMEOUTS) {
+                world.report(DrillOracle.DISASTER, failure, "a step of the drill has failed ", ATTEMPTS_MAX, " times");
+            } else if (timeouts % RETRY_TIMEOUTS == 0) {
+                groupIds.stream().filter(goal.negate()).findFirst().ifPresent(attempt);
             }
-            world.after(world.timeoutNanos(), () -> poll(timeouts + 1, failure, goal, attempt, then));
+            world.runFor(world.timeoutNanos());
         }
     }
 }

@@ -2,42 +2,73 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.Encodable;
-import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.engine.group.RecoveryFence;
+import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
-import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.server.recovery.Survivors;
+import dev.seaworthy.server.repair.BackupFiles;
+import dev.seaworthy.server.repair.CatalogRecover;
+import dev.seaworthy.server.repair.GroupRecover;
+import dev.seaworthy.server.repair.GroupRestore;
+import dev.seaworthy.server.repair.GroupSave;
+import dev.seaworthy.server.repair.HostBackups;
+import dev.seaworthy.server.repair.HostCallException;
+import dev.seaworthy.server.repair.HostConnection;
+import dev.seaworthy.server.repair.HostEndpoints;
+import dev.seaworthy.server.repair.HostFiles;
+import dev.seaworthy.server.repair.Operator;
+import dev.seaworthy.sim.durable.Workspace;
+import dev.seaworthy.sim.group.served.DirectConnection;
+import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.group.StoppedHost;
-import java.io.ByteArrayInputStream;
+import dev.seaworthy.storage.remedy.RefusalException;
+import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Does what the commands {@code snapshot} and {@code recover} do, from what the hosts in service report. */
-final class DrillOperator {
+/**
+ * Runs the procedures of {@code snapshot} and {@code recover} on simulated hosts, with their files in a temporary
+ * folder. Its methods {@linkplain World#runBlocking block}, and only trace a failure: the caller repeats them.
+ */
+final class DrillOperator implements Operator, AutoCloseable {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
+    private static final int PATIENCE_TIMEOUTS = 2;
+    private static final int CALL_TIMEOUTS = 30;
 
     private final HostCluster cluster;
+    private final World world;
     private final List<SimHost> hosts;
+    private final Path folder = Workspace.createRoot();
 
-    /** @param hosts a view of those that are not lost. All must be up when a method is called */
+    /** The groups of which the last recovery has found no data. */
+    final List<Long> lost = new ArrayList<>();
+
+    private interface Command {
+        void run(HostEndpoints endpoints) throws IOException;
+    }
+
+    /** @param hosts a view of those that are not lost */
     DrillOperator(HostCluster cluster, List<SimHost> hosts) {
         this.cluster = cluster;
         this.hosts = hosts;
+        world = cluster.world();
     }
 
     /** The newest placement that any host knows; empty if none knows the group. */
@@ -50,168 +81,208 @@ final class DrillOperator {
 
     Survivors survivors(long groupId) {
         Survivors all = new Survivors(hosts.stream()
-                .flatMap(it -> backups(it).position(groupId).stream())
+                .flatMap(it -> it.process.host().recovery().position(groupId).stream())
                 .toList());
         return placement(groupId).map(all::among).orElse(all);
     }
 
-    private static BackupCalls backups(SimHost host) {
-        return host.process.port.core().backups();
-    }
-
-    /** Calls back only if it succeeds. */
-    void save(long groupId, ReplicaPosition source, boolean allowStale, Consumer<byte[]> then) {
-        SimHost host = cluster.host(source.member().nodeId());
-        BackupCalls calls = backups(host);
-        host.trace("is asked for a backup of group " + groupId);
-        host.process.execute(thread -> calls.capture(groupId, allowStale, reply -> {
-            if (reply instanceof GroupReply.Done<BackupCalls.Captured> done) {
-                download(calls, done.value(), new ArrayList<>(), then);
-            }
-        }));
-    }
-
-    private static void download(
-            BackupCalls calls, BackupCalls.Captured captured, List<LogEntry> log, Consumer<byte[]> then) {
-        long next = captured.content().stateIndex() + log.size() + 1;
-        if (next > captured.head().last().index()) {
-            byte[] backup =
-                    Encodable.toBytes(out -> captured.head().write(captured.content(), null, first -> log, out));
-            captured.release().run();
-            then.accept(backup);
-            return;
-        }
-        calls.readLog(captured, next, entries -> {
-            if (log.addAll(entries)) {
-                download(calls, captured, log, then);
-            } else {
-                captured.release().run();
-            }
+    /** Returns the backup, unless it has failed. */
+    Optional<byte[]> save(long groupId) {
+        List<byte[]> saved = new ArrayList<>();
+        run("saves group " + groupId, endpoints -> {
+            new GroupSave(Optional.of(groupId), /* allowStale= */ false, this).fromHosts(endpoints, backupOf(groupId));
+            saved.add(Files.readAllBytes(backupOf(groupId)));
         });
+        return saved.stream().findFirst();
     }
 
-    /** Fences the survivors of a group against the other hosts. Calls back only if all of them agree. */
-    void fence(GroupPlacement placement, byte[] backup, Runnable then) {
-        List<Member> placed = placement.replicas().stream()
-                .map(GroupPlacement.Assignment::host)
-                .toList();
-        fence(placement.groupId(), placement.version(), placed, headOf(backup).last(), then);
+    private Path backupOf(long groupId) {
+        return folder.resolve("backup-" + groupId);
     }
 
-    private void fence(long groupId, long version, List<Member> members, EntryId saved, Runnable then) {
-        List<SimHost> left =
-                hosts.stream().filter(it -> members.contains(it.member())).toList();
-        List<Member> lost = members.stream()
-                .filter(member -> left.stream().noneMatch(it -> it.member().equals(member)))
-                .toList();
-        fenceEach(left.iterator(), groupId, new RecoveryFence(version, lost), saved, then);
+    void restore(long groupId, List<Long> nodeIds, List<Long> lostIds) {
+        GroupRestore restore = new GroupRestore(null, nodeIds, /* replace= */ true, lostIds);
+        run(
+                "restores group " + groupId,
+                endpoints -> restore.run(BackupFiles.verify(backupOf(groupId), this), endpoints, this));
     }
 
-    private static void fenceEach(
-            Iterator<SimHost> left, long groupId, RecoveryFence fence, EntryId saved, Runnable then) {
-        if (!left.hasNext()) {
-            then.run();
-            return;
-        }
-        SimHost host = left.next();
-        host.process.execute(thread -> backups(host).fence(groupId, fence, saved, reply -> {
-            if (reply instanceof GroupReply.Failed<Void> failed) {
-                host.trace("refuses the fence: " + failed.message());
-            } else {
-                host.trace("fences group " + groupId);
-                fenceEach(left, groupId, fence, saved, then);
-            }
-        }));
-    }
-
-    private static GroupBackup headOf(byte[] backup) {
-        try {
-            return GroupBackup.read(new ByteArrayInputStream(backup), new GroupBackup.Reader() {});
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** First sends the backup to each host that is not to get it, which must refuse it. */
-    void restore(BackupCalls.Target target, ReplicaImage image) {
-        hosts.stream()
-                .filter(it -> !target.nodeIds().contains((long) it.id))
-                .forEach(it -> restoreAt(it, target, image));
-        restoreAt(cluster.host(target.nodeIds().get(0)), target, image);
-    }
-
-    private void restoreAt(SimHost host, BackupCalls.Target target, ReplicaImage image) {
-        host.trace("is asked to restore group " + target.groupId() + " on " + target.nodeIds());
-        host.process.execute(thread -> {
-            boolean[] ended = {false};
-            backups(host).restore(target, image, reply -> {
-                ended[0] = true;
-                onRestoreEnded(host, target, reply);
-            });
-            if (!ended[0]) {
-                cluster.drill.limits.repeatRestore(host, target, image);
-            }
-        });
-    }
-
-    private void onRestoreEnded(SimHost host, BackupCalls.Target target, GroupReply<Void> reply) {
-        host.trace(
-                "ends the restore" + (reply instanceof GroupReply.Failed<Void> failed ? ": " + failed.message() : ""));
-        if (reply instanceof GroupReply.Done) {
-            cluster.drill.oracle.onRestored(host, target);
-        }
+    void recoverGroups(List<Long> nodeIds, List<Long> lostIds) {
+        lost.clear();
+        run(
+                "recovers the groups",
+                endpoints -> new GroupRecover(this, folder, nodeIds, lostIds).run(Optional.empty(), endpoints));
     }
 
     /** @param writesMax after how many writes the power fails; -1 for never */
-    void recoverCatalog(int writesMax) {
-        Survivors survivors = survivors(CATALOG);
-        ReplicaPosition source = survivors.mostRecent().orElseThrow();
-        List<Member> others = source.configuration().members().stream()
-                .filter(it -> !it.equals(source.member()))
-                .toList();
-        fence(
-                CATALOG,
-                0,
-                others,
-                source.last(),
-                () -> cluster.world().after(0, () -> {
-                    if (survivors(CATALOG).equals(survivors)) {
-                        recoverStopped(survivors, writesMax);
-                    }
-                }));
-    }
-
-    private void recoverStopped(Survivors survivors, int writesMax) {
-        SimHost host =
-                cluster.host(survivors.mostRecent().orElseThrow().member().nodeId());
+    void recoverCatalog(SimHost host, List<Long> lostIds, int writesMax) {
         host.process.stop();
-        host.trace("has its catalog recovered");
-        if (writesMax >= 0) {
-            host.disk.volume.failAfter(writesMax);
-        }
-        try {
-            host.disk.openStopped(cluster.spec, files -> replaceCatalog(files, survivors));
-        } catch (StoreException interrupted) {
-            if (writesMax < 0) {
-                throw interrupted;
-            }
-        }
+        Remedy remedy = run(
+                "recovers the catalog of n" + host.id,
+                new CatalogRecover(this, new StoppedDisk(host, writesMax), lostIds)::run);
         host.crash();
         host.start();
+        if (remedy instanceof Remedy.RecoverCatalog other) {
+            recoverCatalog(cluster.host(other.nodeId()), lostIds, writesMax);
+        }
     }
 
-    private static GroupCatalog replaceCatalog(StoppedHost files, Survivors survivors) {
-        ReplicaPosition own = files.position(CATALOG);
-        GroupBackup.Content content =
-                new GroupBackup.Content(files.state(CATALOG), files.stateIndex(CATALOG), Optional.empty());
-        byte[] backup = Encodable.toBytes(out -> GroupBackup.of(0, CATALOG, own, own.last(), /* stale= */ true)
-                .write(content, null, first -> files.readLog(CATALOG, first), out));
+    /** Returns the remedy of a refusal, or null. */
+    private Remedy run(String what, Command command) {
+        trace(what);
+        List<HostConnection> connections = hosts.stream()
+                .<HostConnection>map(it -> new DirectConnection(new Endpoint(it)))
+                .toList();
         try {
-            GroupCatalog catalog = BackupLoader.catalog(new ByteArrayInputStream(backup));
-            files.replaceCatalog(catalog, survivors.hostsAfterRecoveryFrom(own));
-            return catalog;
+            command.run(new HostEndpoints(
+                    connections,
+                    PATIENCE_TIMEOUTS * world.timeoutNanos(),
+                    world::now,
+                    nanos -> world.runFor(Math.min(nanos, world.timeoutNanos()))));
+            return null;
+        } catch (IOException | StoreException | HostCallException e) {
+            onWarning(e.getMessage());
+            return e instanceof RefusalException refusal ? refusal.remedy() : null;
+        }
+    }
+
+    private void trace(String what) {
+        cluster.trace(
+                0,
+                HostCluster.NO_GROUP,
+                () -> "the operator "
+                        + what.replace(folder + folder.getFileSystem().getSeparator(), ""));
+    }
+
+    @Override
+    public boolean hasConfirmed() {
+        return true;
+    }
+
+    @Override
+    public void onWarning(String warning) {
+        trace("reads: " + warning);
+    }
+
+    @Override
+    public void onResult(Operator.Result result) {
+        onWarning(result.describe());
+        if (result.outcome().equals("lost")) {
+            lost.add(result.groupId());
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            Directories.delete(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** See {@link DirectConnection.Host#await}. */
+    <T> Optional<T> await(SimHost host, BiConsumer<BackupCalls, Consumer<T>> call) {
+        HostProcess process = host.process;
+        List<T> replies = new ArrayList<>();
+        process.execute(thread -> call.accept(process.port.core().backups(), replies::add));
+        world.runUntil(CALL_TIMEOUTS * world.timeoutNanos(), () -> !replies.isEmpty() || !process.equals(host.process));
+        return replies.stream().findFirst();
+    }
+
+    private final class Endpoint implements DirectConnection.Host {
+        private final SimHost host;
+
+        Endpoint(SimHost host) {
+            this.host = host;
+        }
+
+        @Override
+        public long clusterId() {
+            return 1;
+        }
+
+        @Override
+        public GroupHost running() {
+            return host.isUp() ? host.process.host() : null;
+        }
+
+        @Override
+        public HostBackups files() {
+            return new HostBackups(folder, host.disk.budget);
+        }
+
+        @Override
+        public <T> Optional<T> await(BiConsumer<BackupCalls, Consumer<T>> call) {
+            return DrillOperator.this.await(host, call);
+        }
+
+        @Override
+        public ReplicaImage load(long groupId, boolean acceptsDamagedDatabase, InputStream backup) throws IOException {
+            return cluster.drill.load(groupId, backup.readAllBytes());
+        }
+
+        @Override
+        public void onFencing(long groupId) {
+            cluster.drill.mayReturnLostHosts();
+        }
+
+        @Override
+        public Optional<GroupReply<Void>> restore(BackupCalls.Target target, ReplicaImage image) {
+            return cluster.drill.disturbRestore(host, target, image);
+        }
+    }
+
+    private final class StoppedDisk implements HostFiles {
+        private final SimHost host;
+        private final int writesMax;
+
+        StoppedDisk(SimHost host, int writesMax) {
+            this.host = host;
+            this.writesMax = writesMax;
+        }
+
+        private <T> T open(Function<StoppedHost, T> tool) {
+            try {
+                return host.disk.openStopped(cluster.spec, tool);
+            } finally {
+                host.disk.volume.close();
+            }
+        }
+
+        @Override
+        public Path data() {
+            return folder;
+        }
+
+        @Override
+        public HostFiles.Catalog catalog() {
+            return open(files -> HostFiles.Catalog.of(1, files));
+        }
+
+        @Override
+        public <T> T read(HostFiles.Reader<T> reader) throws IOException {
+            return reader.read((groupId, out) -> {
+                out.write(this.<byte[]>open(this::backUpCatalog));
+                return true;
+            });
+        }
+
+        private byte[] backUpCatalog(StoppedHost files) {
+            ReplicaPosition own = files.position(CATALOG);
+            GroupBackup.Content content =
+                    new GroupBackup.Content(files.state(CATALOG), files.stateIndex(CATALOG), Optional.empty());
+            return Encodable.toBytes(out -> GroupBackup.of(1, CATALOG, own, own.last(), /* stale= */ true)
+                    .write(content, null, first -> files.readLog(CATALOG, first), out));
+        }
+
+        @Override
+        public void change(Consumer<StoppedHost> change) {
+            host.disk.volume.failAfter(writesMax);
+            open(files -> {
+                change.accept(files);
+                return files;
+            });
         }
     }
 }

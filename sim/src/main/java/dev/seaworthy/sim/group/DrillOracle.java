@@ -180,7 +180,7 @@ final class DrillOracle {
         Values loaded = new Values();
         ReplicaImage image;
         try {
-            image = new BackupLoader(ApplicationLimits.DEFAULT, world.now() / 1_000)
+            image = new BackupLoader(ApplicationLimits.DEFAULT, world.now() / 1_000, false)
                     .inMemory(new ByteArrayInputStream(backup), loaded);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -13,6 +13,7 @@ import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.durable.RestoreOracle;
 import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.remedy.RefusalException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +32,7 @@ final class GroupBackupOracle {
 
     private final World world;
     private final HostCluster cluster;
-    private final BackupLoader loader = new BackupLoader(ApplicationLimits.DEFAULT, 0);
+    private final BackupLoader loader = new BackupLoader(ApplicationLimits.DEFAULT, 0, false);
 
     GroupBackupOracle(HostCluster cluster) {
         this.cluster = cluster;
@@ -77,7 +78,7 @@ final class GroupBackupOracle {
                 StateFiles files = oracle.newFiles();
                 loadOnDisk(new ByteArrayInputStream(valid), files, oracle);
                 oracle.check(files, acknowledged);
-            } catch (IOException e) {
+            } catch (IOException | RefusalException e) {
                 group.report(BACKUP, "UNUSABLE", "its backup cannot be restored");
             }
         }
@@ -135,7 +136,7 @@ final class GroupBackupOracle {
     private void requireRejection(String what, byte[] backup, Loader loading) {
         try {
             loading.load(new ByteArrayInputStream(backup));
-        } catch (IOException rejection) {
+        } catch (IOException | RefusalException rejection) {
             return;
         }
         world.report(BACKUP, "INVALID_ACCEPTED", "a backup ", what, " is accepted");

@@ -212,6 +212,7 @@ public final class HostCluster implements Cluster, ServedHosts {
 
     @Override
     public void close() {
+        drill.close();
         hosts.forEach(host -> host.applications.close());
         groups.values().stream()
                 .map(group -> group.durable)

@@ -11,7 +11,8 @@ import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Makes the calls of a {@link DisasterDrill} that are invalid or exceed a host's limits, and checks that they are
@@ -95,22 +96,14 @@ final class RecoveryLimitsOracle {
         });
     }
 
-    /**
-     * Fills a disk, sends a restore when its host must have noticed that, and frees the disk again.
-     *
-     * @param isReplaced whether the catalog has retired the group's replicas, which would leave it without data
-     */
-    void restoreOnFullDisk(SimHost host, Runnable restore, BooleanSupplier isReplaced, Runnable then) {
+    /** Fills a disk, sends a restore when its host must have noticed that, and frees the disk again. Blocks. */
+    void restoreOnFullDisk(SimHost host, Supplier<Optional<GroupReply<Void>>> restore) {
         host.disk.volume.setUsableBytes(StorageLimits.DEFAULT.fullBytes() - 1);
-        long noticedNanos = IDLE_CHECK_NANOS + world.timeoutNanos();
-        world.after(noticedNanos, restore);
-        world.after(noticedNanos + world.timeoutNanos(), () -> {
-            if (isReplaced.getAsBoolean()) {
-                report(host, " begins a restore although its disk is full");
-            }
-            host.disk.volume.setUsableBytes(Long.MAX_VALUE);
-            then.run();
-        });
+        world.runFor(IDLE_CHECK_NANOS + world.timeoutNanos());
+        if (!(restore.get().orElse(null) instanceof GroupReply.Failed<Void> failed && failed.notExecuted())) {
+            report(host, " begins a restore although its disk is full");
+        }
+        host.disk.volume.setUsableBytes(Long.MAX_VALUE);
     }
 
     private void report(SimHost host, String what) {

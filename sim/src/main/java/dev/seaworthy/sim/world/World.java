@@ -49,6 +49,7 @@ public final class World implements ViolationSink {
     private final SeenStates states;
     private Violated violation;
     private int awaitedChecks;
+    private Runnable stepper = this::step;
 
     /** @param listener receives what happens, with its time; null for none */
     public World(Scenario scenario, BiConsumer<Long, RunEvent> listener) {
@@ -195,6 +196,43 @@ public final class World implements ViolationSink {
         }
         hash.add(now()).add((long) event.kind().code << 32 | event.target()).add(event.identity());
         return event;
+    }
+
+    /** Sets what takes the steps of {@link #runUntil}, so that they are counted like all others. */
+    public void stepWith(Runnable run) {
+        stepper = run;
+    }
+
+    /** Schedules a task that may call {@link #runUntil}. At most one may be under way. */
+    public void runBlocking(Runnable task) {
+        after(0, () -> {
+            try {
+                task.run();
+            } catch (RunEndedException expected) {
+                // The run reports its violation.
+            }
+        });
+    }
+
+    /** Lets other events happen until a condition holds, which it returns, or the time has passed. */
+    public boolean runUntil(long nanos, BooleanSupplier condition) {
+        long endNanos = now() + nanos;
+        checkAfter(nanos, () -> {});
+        while (violation == null && now() < endNanos && !condition.getAsBoolean()) {
+            stepper.run();
+        }
+        if (violation != null) {
+            throw new RunEndedException();
+        }
+        return condition.getAsBoolean();
+    }
+
+    public void runFor(long nanos) {
+        runUntil(nanos, () -> false);
+    }
+
+    private static final class RunEndedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
     @Override

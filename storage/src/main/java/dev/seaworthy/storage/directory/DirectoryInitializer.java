@@ -81,4 +81,15 @@ public final class DirectoryInitializer {
         Files.delete(path.resolve(INITIALISING));
         Directories.sync(path);
     }
+
+    /**
+     * Deletes what an interrupted initialization or formation has left beside a complete directory. With it, one that
+     * loses a file could be formatted again, or resume its old identity.
+     */
+    public static void deleteLeftovers(Path path) throws IOException {
+        // Its identity may not be durable yet.
+        Directories.sync(path);
+        Files.deleteIfExists(path.resolve(INITIALISING));
+        FormationDirectory.deleteState(path);
+    }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.files.Folders;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,5 +52,15 @@ public final class FolderOwner {
                 // A full disk must not prevent the start.
             }
         }
+    }
+
+    /** The cluster that a folder is marked with; 0 for none. */
+    public static long clusterIn(Path folder) {
+        return Folders.namesIn(folder)
+                .map(MARKER::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(it -> new BigInteger(it.group(2)).longValue())
+                .findFirst()
+                .orElse(0);
     }
 }

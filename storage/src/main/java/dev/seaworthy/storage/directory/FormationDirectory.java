@@ -7,6 +7,7 @@ import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DataReplacement;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.DirectoryLock;
+import dev.seaworthy.storage.FileOwner;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.files.Layout;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -183,7 +185,7 @@ public final class FormationDirectory implements AutoCloseable {
     }
 
     /** Durably deletes what a formation has left in a data directory, if anything. */
-    public static void deleteState(Path path) throws IOException {
+    static void deleteState(Path path) throws IOException {
         if (Files.exists(path.resolve(FOLDER))) {
             deleteFolder(path, RESTORED);
             deleteFolder(path, FOLDER);
@@ -199,7 +201,7 @@ public final class FormationDirectory implements AutoCloseable {
 
     private void keepPrivate() throws IOException {
         // A mounted volume often belongs to root and is writable by a group; only its owner can change that.
-        if (Files.getOwner(path).equals(Files.getOwner(stateFile))) {
+        if (Objects.equals(FileOwner.of(path).user(), FileOwner.of(stateFile).user())) {
             Directories.keepPrivate(path);
         } else {
             for (String name : names(path)) {

@@ -7,7 +7,6 @@ import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.FileBlobStore;
 import dev.seaworthy.storage.FileSlotStore;
 import dev.seaworthy.storage.Inspector;
-import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
@@ -16,7 +15,6 @@ import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.log.PackedStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -73,7 +71,7 @@ public record HostDirectory(
      */
     public static <T> T read(Path path, Function<HostDirectory, T> reader) {
         try (DirectoryLock lock = DirectoryLock.acquireIfExists(path)) {
-            if (HostLogRebuild.isRequested(path) && Files.notExists(Layout.logIn(path, LogStoreKind.LEVELDB))) {
+            if (HostLogRebuild.isInterrupted(path)) {
                 throw new StoreException("the rebuild of the log in " + path + " was interrupted: start the host once");
             }
             return LogCopy.withCopy(LogFolder.ofHost(path), copy -> {
@@ -86,6 +84,8 @@ public record HostDirectory(
                     }
                 }
             });
+        } catch (IOException e) {
+            throw new StoreException("the data directory " + path + " cannot be read", e);
         }
     }
 
@@ -120,14 +120,9 @@ public record HostDirectory(
         }
     }
 
-    /**
-     * With what an interrupted start has left, a host that loses a file could be formatted again, or resume its old
-     * identity.
-     */
     private static void completeInterruptedStart(Path path) {
         try {
-            Files.deleteIfExists(path.resolve(Layout.INITIALISING));
-            FormationDirectory.deleteState(path);
+            DirectoryInitializer.deleteLeftovers(path);
             HostLogRebuild.complete(path);
         } catch (IOException e) {
             throw new StoreException("the data directory " + path + " cannot be written", e);

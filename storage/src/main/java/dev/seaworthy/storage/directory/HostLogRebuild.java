@@ -1,13 +1,14 @@
 package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.files.SetAside;
+import dev.seaworthy.storage.log.BatchCopier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,14 +53,19 @@ public final class HostLogRebuild {
         try {
             Path log = logOf(data);
             Directories.delete(copyOf(log));
-            try (damaged;
-                    OrderedStore target = LevelDbStore.create(copyOf(log), LevelDbOptions.DEFAULT)) {
-                copy.accept(target);
+            try (damaged) {
+                writeCopy(copyOf(log), copy);
             } catch (StoreException e) {
                 Directories.delete(copyOf(log));
                 throw e;
             }
-            Path old = SetAside.move(log);
+            Path old = SetAside.nextPathOf(log);
+            if (Folders.isPinned(log)) {
+                Folders.copyAtomically(log, old);
+                Directories.rename(copyOf(log), installingOf(log));
+            } else {
+                Directories.rename(log, old);
+            }
             complete(data);
             return old;
         } catch (IOException e) {
@@ -67,9 +73,35 @@ public final class HostLogRebuild {
         }
     }
 
+    private static void writeCopy(Path folder, Consumer<OrderedStore> copy) {
+        String written;
+        try (OrderedStore target = LevelDbStore.create(folder)) {
+            copy.accept(target);
+            written = BatchCopier.digestOf(target);
+        }
+        BatchCopier.verify(written, () -> {
+            try (OrderedStore target = LevelDbStore.open(folder)) {
+                return BatchCopier.digestOf(target);
+            }
+        });
+    }
+
+    /** Whether the log is incomplete until {@link #complete} has run. */
+    static boolean isInterrupted(Path data) throws IOException {
+        return isRequested(data) && (Files.notExists(logOf(data)) || Files.exists(installingOf(logOf(data))));
+    }
+
     /** Puts the copy in place if the old store has been set aside, and otherwise frees its space. */
     static void complete(Path data) throws IOException {
         Path log = logOf(data);
+        if (Files.exists(installingOf(log))) {
+            // A killed process may have left that name unsynced.
+            Directories.sync(log.toAbsolutePath().getParent());
+            Folders.replaceContent(installingOf(log), log);
+            Directories.rename(installingOf(log), copyOf(log));
+            Directories.delete(copyOf(log));
+            Files.deleteIfExists(data.resolve(REQUEST));
+        }
         if (!isRequested(data) || !Files.exists(copyOf(log))) {
             return;
         }
@@ -82,12 +114,17 @@ public final class HostLogRebuild {
     }
 
     /** The folder may be a link to another disk. */
-    private static Path logOf(Path data) throws IOException {
+    public static Path logOf(Path data) throws IOException {
         Path log = Layout.logIn(data, LogStoreKind.LEVELDB);
         return Files.isSymbolicLink(log) ? data.resolve(Files.readSymbolicLink(log)) : log;
     }
 
     private static Path copyOf(Path log) {
         return log.resolveSibling(log.getFileName() + COPY_SUFFIX);
+    }
+
+    /** The name of the copy while it replaces the content of a mount point. */
+    private static Path installingOf(Path log) {
+        return log.resolveSibling(log.getFileName() + ".installing");
     }
 }

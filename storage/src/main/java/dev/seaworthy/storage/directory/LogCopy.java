@@ -44,14 +44,6 @@ public final class LogCopy {
         }
     }
 
-    public static boolean hasSpaceForCopy(LogFolder log) {
-        try {
-            return TempDirectories.haveSpace(FreeSpaceGuard.forCopy(copiedBytes(log.path()), OPTIONS), log.data());
-        } catch (IOException e) {
-            throw new StoreException("the size of " + log.path() + " could not be determined", e);
-        }
-    }
-
     public static LogFolder.OpenedStore openCopy(LogFolder copy, SlotStore slots, Path original) {
         if (!Files.exists(copy.path())) {
             throw new AmnesiaException("the directory '" + copy.path().getFileName() + "' is missing");

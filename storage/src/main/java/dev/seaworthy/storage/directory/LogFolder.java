@@ -2,7 +2,6 @@ package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.LevelDbLogFiles;
 import dev.seaworthy.storage.LevelDbOptions;
@@ -15,6 +14,7 @@ import dev.seaworthy.storage.SegmentStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
@@ -147,7 +147,7 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
             return LevelDbLogFiles.open(directory, slots, levelDb);
         } catch (DiskFullException full) {
             try {
-                Directories.delete(Layout.logIn(data, LogStoreKind.SEGMENTS));
+                Folders.deleteOrClear(Layout.logIn(data, LogStoreKind.SEGMENTS));
                 StateFolders.deleteCheckpoints(data);
             } catch (IOException left) {
                 full.addSuppressed(left);

@@ -1,7 +1,10 @@
 package dev.seaworthy.storage.directory;
 
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.remedy.RefusalException;
+import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +47,15 @@ public final class RuntimeMarker {
         }
     }
 
+    /** The same for a reader, which may not be able to remove a damaged marker. */
+    public static void requireUnlessDamaged(Path data, String runtime) {
+        try {
+            require(data, runtime);
+        } catch (RefusalException | AmnesiaException damaged) {
+            // A state machine rejects the snapshots and commands of another runtime, too.
+        }
+    }
+
     /** Reserves a locked directory that has passed {@link #require}. Throws as that does. */
     public static void claim(Path data, String runtime) {
         Path file = data.resolve(FILE);
@@ -66,9 +78,11 @@ public final class RuntimeMarker {
             throw new StoreException(file + " cannot be read", e);
         }
         if (!List.of(NODE, SERVER, "RaftHost", "GroupServer").contains(owner)) {
-            throw new StoreException(file
-                    + " is damaged, or was written by a newer release: delete it, and start the program"
-                    + " that has written this directory");
+            throw new RefusalException(
+                    file
+                            + " is damaged, or was written by a newer release; only the"
+                            + " program that has written this directory may use it",
+                    new Remedy.MoveAway(file));
         }
         return owner;
     }

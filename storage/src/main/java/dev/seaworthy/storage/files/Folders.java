@@ -72,6 +72,15 @@ public final class Folders {
         }
     }
 
+    /** Deletes a folder, or only its content if it is {@linkplain #isPinned pinned}. */
+    public static void deleteOrClear(Path folder) throws IOException {
+        if (isPinned(folder)) {
+            clear(folder);
+        } else {
+            Directories.delete(folder);
+        }
+    }
+
     /** Creates a durable and verified copy of a folder, whole or not at all. */
     public static void copyAtomically(Path from, Path to) throws IOException {
         Path draft = to.resolveSibling(to.getFileName() + ".draft");

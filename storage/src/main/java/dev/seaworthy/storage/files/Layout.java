@@ -3,6 +3,7 @@ package dev.seaworthy.storage.files;
 import dev.seaworthy.storage.LogStoreKind;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The names in a data directory, which {@code DataDirectory} describes. */
 public final class Layout {
@@ -27,5 +28,10 @@ public final class Layout {
     /** Whether this is the name of a database in a log's folder. */
     public static boolean isDatabase(Path path) {
         return DATABASE.matcher(path.getFileName().toString()).matches();
+    }
+
+    /** Whether this is the name of a folder with a log, snapshots or databases. */
+    public static boolean isDataFolder(Path path) {
+        return Stream.of("log", "segments", SNAPSHOTS, StateFolders.ROOT).anyMatch(path::endsWith);
     }
 }

@@ -40,12 +40,6 @@ public final class TempDirectories {
                 + " SEAWORTHY_JAVA_OPTS=-Djava.io.tmpdir=DIR");
     }
 
-    /** Whether {@link #create} would find a place. */
-    public static boolean haveSpace(long bytes, Path data) {
-        return placesFor(data).stream()
-                .anyMatch(place -> Files.isWritable(place) && DiskSpace.usableBytes(place) >= bytes);
-    }
-
     private static Set<Path> placesFor(Path data) {
         Set<Path> places = new LinkedHashSet<>();
         places.add(data.getFileSystem().getPath(System.getProperty("java.io.tmpdir")));

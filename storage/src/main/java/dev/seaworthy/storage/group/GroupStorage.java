@@ -16,6 +16,7 @@ import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.snapshot.SnapshotReader;
 import dev.seaworthy.storage.thread.LogScheduler;
 import dev.seaworthy.storage.thread.SnapshotJobs;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -199,6 +200,7 @@ public final class GroupStorage implements HostStorage {
                                                 image.last().index(),
                                                 Configuration.ofVoters(List.of(id.member())),
                                                 image.state());
+                                new SnapshotReader(new PrefixedBlobs(blobs, id), snapshot).verify();
                                 result[0] = () -> then.accept(snapshot);
                             } catch (IOException | RuntimeException e) {
                                 result[0] = () -> onFailure.accept(e.toString());

@@ -405,7 +405,7 @@ public final class SharedLog implements LogScheduler.Store {
     }
 
     /** The prefix of the log of the replica that a key belongs to; empty for a key of the host. */
-    static Optional<byte[]> logPrefixOf(byte[] key) {
+    public static Optional<byte[]> logPrefixOf(byte[] key) {
         if (key.length < PREFIX_BYTES || key[0] != LOG && key[0] != SLOTS) {
             return Optional.empty();
         }

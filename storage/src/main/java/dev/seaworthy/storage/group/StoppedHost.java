@@ -9,12 +9,12 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.HostStorage.Stored;
-import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
@@ -26,10 +26,12 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.log.OverlayStore;
+import dev.seaworthy.storage.snapshot.SnapshotReader;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** The replicas in the stores of a host that is not running. Not thread safe, and not part of the supported API. */
 public final class StoppedHost {
@@ -116,8 +118,7 @@ public final class StoppedHost {
     private Restored usable(long groupId) {
         Stored stored = find(groupId);
         if (stored.restored() == null) {
-            throw new StoreException("use another replica of group " + groupId + ", or a backup; this one is lost: "
-                    + stored.evidence());
+            throw new AmnesiaException("the replica of group " + groupId + " is lost: " + stored.evidence());
         }
         return stored.restored();
     }
@@ -129,16 +130,24 @@ public final class StoppedHost {
      */
     public ReplicaPosition position(long groupId) {
         Inspection.Log summary = Inspector.summarize(usable(groupId));
-        Configuration configuration = summary.configurations().stream()
-                .map(Inspection.ConfigurationEntry::configuration)
-                .reduce((older, newer) -> newer)
-                .orElseGet(
-                        () -> snapshot(groupId).map(SnapshotMeta::configuration).orElse(summary.initial()));
         return new ReplicaPosition(
                 find(groupId).id().member(),
                 summary.last(),
                 usable(groupId).hardState().recovering(),
-                configuration);
+                configurationOf(summary));
+    }
+
+    /** The newest configuration of a log. */
+    public static Configuration configurationOf(Inspection.Log log) {
+        return log.configurations().stream()
+                .map(Inspection.ConfigurationEntry::configuration)
+                .reduce((older, newer) -> newer)
+                .orElse(log.snapshot() == null ? log.initial() : log.snapshot().configuration());
+    }
+
+    /** See {@link HostStorage#accountsFor}. */
+    public LongPredicate accountedReplicaIds() {
+        return log.accountedReplicaIds();
     }
 
     /** The snapshot that a replica's log starts from. */
@@ -165,21 +174,6 @@ public final class StoppedHost {
         };
     }
 
-    /** The newest snapshot of a replica, found without its log; empty if there is none, or it is damaged. */
-    public Optional<SnapshotMeta> newestSnapshot(long groupId) {
-        ReplicaId id = find(groupId).id();
-        String prefix = PrefixedBlobs.prefixOf(id);
-        PrefixedBlobs own = new PrefixedBlobs(blobs, id);
-        blobs.names().stream()
-                .filter(name -> name.startsWith(prefix))
-                .forEach(name -> own.found(name.substring(prefix.length())));
-        try {
-            return Optional.ofNullable(new SnapshotArchive(own).verifyNewest());
-        } catch (StoreException damaged) {
-            return Optional.empty();
-        }
-    }
-
     private SnapshotArchive archive(long groupId) {
         return new SnapshotArchive(new PrefixedBlobs(blobs, find(groupId).id()));
     }
@@ -193,9 +187,10 @@ public final class StoppedHost {
      * Atomically and durably replaces the catalog's log by a snapshot that is more recent. This object must not be used
      * afterwards.
      *
+     * @param stateIndex the last entry of the state, which may have more than a damaged log
      * @param hosts the hosts of the cluster from now on; the others are fenced
      */
-    public void replaceCatalog(GroupCatalog state, Configuration hosts) {
+    public void replaceCatalog(GroupCatalog state, long stateIndex, Configuration hosts) {
         long groupId = GroupCatalog.GROUP_ID;
         Restored old = usable(groupId);
         state.fence(position(groupId).configuration().members().stream()
@@ -204,8 +199,9 @@ public final class StoppedHost {
         long timeNanos = old.entries().isEmpty()
                 ? snapshot(groupId).map(SnapshotMeta::timeNanos).orElse(0L)
                 : old.entries().get(old.entries().size() - 1).timeNanos();
-        EntryId last = new EntryId(old.hardState().term() + 1, old.lastIndex() + 1);
+        EntryId last = new EntryId(old.hardState().term() + 1, Math.max(stateIndex, old.lastIndex()) + 1);
         SnapshotMeta snapshot = archive(groupId).save(last, timeNanos, last.index(), hosts, state.snapshot());
+        new SnapshotReader(new PrefixedBlobs(blobs, find(groupId).id()), snapshot).verify();
         log.remove(find(groupId).id(), state.version());
         log.createFrom(find(groupId).id(), snapshot, state.version());
         log.commit();

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.leveldb;
 
+import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
@@ -69,7 +70,10 @@ public final class LevelDbHardLinks {
 
     /** Records that LevelDB has opened the store without hiding an error. */
     static void endOpening(Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve(spareOf(LevelDbFiles.CURRENT)));
+        if (Files.deleteIfExists(directory.resolve(spareOf(LevelDbFiles.CURRENT)))) {
+            // Otherwise a power failure could bring it back without the files that it needs.
+            Directories.sync(directory);
+        }
         for (String name : names(directory)) {
             if (isSpare(name) && ROOT.matcher(ownName(name)).matches()) {
                 Files.delete(directory.resolve(name));

@@ -98,14 +98,7 @@ public final class LevelDbLogReader implements OrderedStore {
     }
 
     private byte[] read(RandomFile file, LevelDbLogIndex.Value value) throws IOException {
-        byte[] content = new byte[value.bytes()];
-        int offset = value.offset();
-        for (int done = 0; done < content.length; ) {
-            int part = Math.min(content.length - done, LevelDbLogScan.blockEnd(offset) - offset);
-            file.read(offset, content, done, part);
-            done += part;
-            offset += part + LevelDbLogScan.HEAD_BYTES;
-        }
+        byte[] content = LevelDbLogScan.readData(file, 0, value.offset(), value.bytes());
         if (LevelDbLogIndex.checksum(content, 0, content.length) != value.checksum()) {
             throw new DamagedStoreException(log, value.offset(), "a value has a wrong checksum", null);
         }

@@ -115,25 +115,27 @@ public final class LevelDbLogScan {
 
     /** Scans a file, one block at a time. */
     public static Result of(Path path, Visitor visitor) throws IOException {
-        return open(path, scan -> scan.scan(visitor));
+        return open(path, 0, scan -> scan.scan(visitor));
     }
 
     /**
      * Visits the sound records of a file, and skips the others.
      *
+     * @param cutAt the offset at which the file was cut from another one; 0 for a whole file
      * @return false if the file has only zeros
      */
-    static boolean visitSoundRecords(Path path, Visitor visitor) throws IOException {
-        return open(path, scan -> {
-            scan.scanPastDamage(visitor);
+    static boolean visitSoundRecords(Path path, int cutAt, Visitor visitor) throws IOException {
+        return open(path, cutAt, scan -> {
+            scan.scanPastDamage(cutAt, visitor);
             return scan.written > 0;
         });
     }
 
-    private static <T> T open(Path path, Function<LevelDbLogScan, T> reader) throws IOException {
+    private static <T> T open(Path path, int cutAt, Function<LevelDbLogScan, T> reader) throws IOException {
         try (RandomFile in = RandomFile.forReading(path)) {
-            int size = Math.toIntExact(in.size());
-            return reader.apply(new LevelDbLogScan(size, at -> read(in, at, Math.min(BLOCK_BYTES, size - at))));
+            // An end that was cut off lacks its trailing zeros.
+            int size = Math.toIntExact(cutAt == 0 ? in.size() : cutAt + in.size() + BLOCK_BYTES);
+            return reader.apply(new LevelDbLogScan(size, at -> read(in, at - cutAt, Math.min(BLOCK_BYTES, size - at))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -141,7 +143,10 @@ public final class LevelDbLogScan {
 
     private static byte[] read(RandomFile in, int at, int bytes) {
         try {
-            return in.readFully(at, bytes);
+            byte[] content = new byte[bytes];
+            int absent = Math.min(bytes, Math.max(0, -at));
+            in.read(Math.max(0, at), content, absent, bytes - absent);
+            return content;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -186,8 +191,8 @@ public final class LevelDbLogScan {
                 : new Result(Ending.CLEAN, sound, written, sound, "", records);
     }
 
-    private void scanPastDamage(Visitor visitor) {
-        for (int at = 0; at < written; ) {
+    private void scanPastDamage(int from, Visitor visitor) {
+        for (int at = from; at < written; ) {
             int end = soundFragmentEnd(at);
             if (end < 0 || addFragment(at, end, visitor) != null) {
                 inRecord = false;
@@ -373,6 +378,18 @@ public final class LevelDbLogScan {
         int beyond = bytes - (blockEnd - at);
         int perBlock = BLOCK_BYTES - HEAD_BYTES;
         return beyond < 0 ? at + bytes : blockEnd + beyond / perBlock * BLOCK_BYTES + HEAD_BYTES + beyond % perBlock;
+    }
+
+    /** Reads data of a record from an offset on, without the heads of the fragments that interrupt it. */
+    static byte[] readData(RandomFile file, int cutAt, int offset, int bytes) throws IOException {
+        byte[] content = new byte[bytes];
+        for (int at = offset, done = 0; done < bytes; ) {
+            int part = Math.min(bytes - done, blockEnd(at) - at);
+            file.read(at - cutAt, content, done, part);
+            done += part;
+            at += part + HEAD_BYTES;
+        }
+        return content;
     }
 
     private Result torn(int at, String reason) {

@@ -77,6 +77,11 @@ public final class LevelDbReclaimer {
     }
 
     private void start(BigInteger first, BigInteger end) {
+        if (!LevelDbFirstUse.isNative(db)) {
+            // A simulation has one thread.
+            reclaim(first, end);
+            return;
+        }
         thread = DaemonThreads.daemon("storage-reclaim", () -> reclaim(first, end));
         thread.start();
     }

@@ -77,4 +77,9 @@ public final class LevelDbTruncator {
         }
         return new TornTail(file, from, condition.writtenBytes() - from, copy);
     }
+
+    /** Whether a file is an end that was cut off. */
+    public static boolean isCutOff(Path file) {
+        return file.getFileName().toString().contains(CUT);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.rotation;
 
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LevelDbCondition;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.OrderedStore;
@@ -100,6 +101,7 @@ public final class LevelDbSequence implements DatabaseSequence {
     /** LevelDB opens what the reader cannot, and so also gives the verdict on a lost table. */
     @Override
     public OrderedStore openSealed(long number) {
+        open.remove(number);
         Optional<LevelDbLogReader> reader = readerOf(number).filter(LevelDbLogReader::isFirstLog);
         return reader.isPresent() ? reader.get() : open(number);
     }
@@ -131,6 +133,7 @@ public final class LevelDbSequence implements DatabaseSequence {
             Directories.delete(directory);
             database = LevelDbStore.create(directory, options);
             database.write(content, true);
+            verifyFirstBatch(directory);
             Files.delete(markerOf(directory));
             sync(names);
         } catch (IOException | UncheckedIOException | StoreException e) {
@@ -145,6 +148,16 @@ public final class LevelDbSequence implements DatabaseSequence {
         }
         open.put(number, database);
         return database;
+    }
+
+    /** It has the only copy of the log's records from now on. On Windows, LevelDB may not share its open files. */
+    private static void verifyFirstBatch(Path directory) throws IOException {
+        if (OperatingSystem.CURRENT != OperatingSystem.WINDOWS) {
+            LevelDbCondition written = LevelDbStore.examine(directory);
+            if (written.damage() != null || written.logs().stream().allMatch(it -> it.records() == 0)) {
+                throw new IOException("it differs from what was written");
+            }
+        }
     }
 
     private static void sync(FileChannel names) throws IOException {

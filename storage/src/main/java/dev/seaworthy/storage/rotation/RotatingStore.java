@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -217,8 +218,11 @@ public final class RotatingStore implements OrderedStore {
     }
 
     private void rotate() {
+        rotateKeeping(ranges.databases());
+    }
+
+    private void rotateKeeping(Set<Long> needed) {
         throwIfPresent(failure());
-        NavigableSet<Long> needed = ranges.databases();
         WriteBatch content = new WriteBatch().put(EntryRanges.KEY, ranges.encode());
         records.forEach(content::put);
         add(newest + 1, sequence.create(newest + 1, content));
@@ -251,17 +255,36 @@ public final class RotatingStore implements OrderedStore {
     }
 
     /**
-     * Copies the entries of database 0 to the newest databases, and deletes it. A log that began as a single database
-     * would otherwise keep all of that on the disk until its last entry is compacted. Throws as {@link #write} does,
-     * and may be interrupted and repeated.
+     * Copies the entries of database 0 to the newest databases, reads them back, and deletes it. A log that began as a
+     * single database would otherwise keep all of that on the disk until its last entry is compacted. Throws as
+     * {@link #write} does, and may be interrupted and repeated.
      */
     public void splitFirstDatabase() {
         // Once it is sealed, writing from within its scan is safe: it is deleted only after its last entry is copied.
         change(this::rotate);
+        EntryRanges original = ranges;
+        String digest = BatchCopier.digestOf(this);
         BatchCopier copier = new BatchCopier(this);
         scanFirstDatabase(copier);
         copier.flush();
+        change(() -> rotateKeeping(existing));
+        try {
+            BatchCopier.verify(digest, () -> {
+                stored.databases().forEach(this::reopenSealed);
+                return BatchCopier.digestOf(this);
+            });
+        } catch (StoreException e) {
+            ranges = original;
+            change(this::rotate);
+            throw e;
+        }
         change(this::rotate);
+    }
+
+    /** Drops what a database has in memory. */
+    private void reopenSealed(long number) {
+        open.get(number).close();
+        add(number, sequence.openSealed(number));
     }
 
     /** About how many bytes {@link #splitFirstDatabase} has yet to copy. Reads them. */

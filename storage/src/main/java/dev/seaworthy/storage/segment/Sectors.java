@@ -70,7 +70,7 @@ public final class Sectors {
     }
 
     /** Rounds up to whole pages. */
-    static int pageEnd(int offset) {
+    public static int pageEnd(int offset) {
         return pageStart(offset + PAGE_BYTES - 1);
     }
 
@@ -127,7 +127,7 @@ public final class Sectors {
     }
 
     /** The first complete and sound batch from this offset on; null if there is none. */
-    SegmentBatch batchFrom(int offset) {
+    public SegmentBatch batchFrom(int offset) {
         SegmentBatch batch = null;
         for (int at = offset; batch == null && at < end(); at += SECTOR_BYTES) {
             batch = batchAt(at);

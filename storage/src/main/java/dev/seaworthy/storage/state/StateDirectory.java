@@ -9,6 +9,7 @@ import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -133,6 +134,8 @@ public final class StateDirectory implements StateFiles {
                 items.add(
                         new Manifest.Item(name, Files.isDirectory(path) ? Manifest.Item.DIRECTORY : Files.size(path)));
             }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
         return items;
     }

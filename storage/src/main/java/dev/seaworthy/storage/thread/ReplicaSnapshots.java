@@ -165,7 +165,7 @@ public final class ReplicaSnapshots implements SnapshotStore {
             return new ObservedInput(archive.open(snapshot), this::observe);
         } catch (StoreException e) {
             lackedDescriptor = ShortageException.isCauseOf(e);
-            throw new IllegalStateException("snapshot " + snapshot + " cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException("it cannot be read: " + e.getMessage(), e);
         }
     }
 

@@ -78,7 +78,7 @@ class DamagedBlockTest {
         failsScanFrom = key -> key[0] == 'G' || key[0] == 'S';
 
         new StoppedHost(open(new DamagedStore()), files.blobs())
-                .replaceCatalog(new GroupCatalog(changed -> {}), Configuration.ofVoters(List.of(SELF)));
+                .replaceCatalog(new GroupCatalog(changed -> {}), 0, Configuration.ofVoters(List.of(SELF)));
 
         assertClean(ENTRIES + 1, open(files.store()).openReplicas(0).get(0));
         assertClean(ENTRIES + 1, rebuiltCatalog());
@@ -92,7 +92,7 @@ class DamagedBlockTest {
         log.commit();
 
         new StoppedHost(open(files.store()), files.blobs())
-                .replaceCatalog(new GroupCatalog(changed -> {}), Configuration.ofVoters(List.of(SELF)));
+                .replaceCatalog(new GroupCatalog(changed -> {}), 0, Configuration.ofVoters(List.of(SELF)));
 
         HardState state = open(files.store()).openReplicas(0).get(0).restored().hardState();
         assertEquals(5, state.incarnation());

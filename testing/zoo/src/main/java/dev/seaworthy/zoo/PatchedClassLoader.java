@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /**
  * Holds a second engine and a second simulator: broken classes where there are some, copies of the good ones elsewhere,
@@ -36,11 +37,18 @@ public final class PatchedClassLoader extends ClassLoader {
     }
 
     private final Map<String, byte[]> broken;
+    private final List<String> packages;
 
     /** A loader in which these classes, by binary name, stand in for the good ones. */
     public PatchedClassLoader(Map<String, byte[]> broken) {
+        this(broken, List.of());
+    }
+
+    /** @param morePackages the prefixes of further classes that it defines itself */
+    public PatchedClassLoader(Map<String, byte[]> broken, List<String> morePackages) {
         super(PatchedClassLoader.class.getClassLoader());
         this.broken = broken;
+        packages = Stream.concat(OWN_PACKAGES.stream(), morePackages.stream()).toList();
         setDefaultAssertionStatus(true);
     }
 
@@ -71,7 +79,7 @@ public final class PatchedClassLoader extends ClassLoader {
         if (SHARED.contains(name)
                 || name.startsWith(SHARED_PACKAGE)
                 || name.startsWith(Explorer.class.getPackageName() + ".")
-                || OWN_PACKAGES.stream().noneMatch(name::startsWith)) {
+                || packages.stream().noneMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

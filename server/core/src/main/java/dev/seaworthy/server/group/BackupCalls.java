@@ -24,9 +24,11 @@ import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.recovery.GroupBackup;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Captures replicas for backups, and restores groups. See {@link GroupServerCore} for the thread rule. */
 public final class BackupCalls {
@@ -39,7 +41,11 @@ public final class BackupCalls {
      * @param position for {@link #readLog}
      * @param release must be run once afterwards, on the host's thread
      */
-    public record Captured(GroupBackup head, GroupBackup.Content content, ReplicaPosition position, Runnable release) {}
+    public record Captured(
+            GroupBackup head, GroupBackup.Content content, ReplicaPosition position, Origin origin, Runnable release) {}
+
+    /** @param halts while this stays the same, so do the files of all halted replicas */
+    public record Origin(GroupRecovery.Source source, long halts) {}
 
     /**
      * Where a backup is restored.
@@ -48,7 +54,17 @@ public final class BackupCalls {
      * @param replacedVersion the {@link GroupPlacement#version} that the group must have; 0 if it must not exist
      * @param exemptNodeIds see {@link GroupRecovery#whyRestoreMayHalt}
      */
-    public record Target(long groupId, List<Long> nodeIds, long replacedVersion, List<Long> exemptNodeIds) {}
+    public record Target(long groupId, List<Long> nodeIds, long replacedVersion, List<Long> exemptNodeIds) {
+        public Target exempting(Collection<Long> more) {
+            return new Target(
+                    groupId,
+                    nodeIds,
+                    replacedVersion,
+                    Stream.concat(exemptNodeIds.stream(), more.stream())
+                            .distinct()
+                            .toList());
+        }
+    }
 
     private final GroupHost host;
     private final long clusterId;
@@ -86,7 +102,10 @@ public final class BackupCalls {
      */
     public void capture(long groupId, boolean allowStale, Consumer<GroupReply<Captured>> done) {
         host.recovery().readBarrier(groupId, outcome -> {
-            if (host.recovery().lastApplied(groupId).isEmpty()) {
+            boolean runs = host.recovery().lastApplied(groupId).isPresent();
+            boolean hasOnlyFiles =
+                    position(groupId).isEmpty() && originOf(groupId).source() != GroupRecovery.Source.REPLICA;
+            if (!runs && !(allowStale && hasOnlyFiles)) {
                 done.accept(unavailable(groupId));
             } else if (outcome instanceof ReadOutcome.Failed failed && !allowStale) {
                 done.accept(GroupReply.refusal(groupId, failed.reason(), 0));
@@ -94,10 +113,29 @@ public final class BackupCalls {
                 done.accept(new GroupReply.Failed<>(
                         GroupReply.Failure.OVERLOADED,
                         "this host is sending " + BACKUPS_MAX + " backups: wait, and retry"));
-            } else {
+            } else if (runs) {
                 begin(groupId, outcome instanceof ReadOutcome.Failed, done);
+            } else {
+                done.accept(new GroupReply.Done<>(withoutState(groupId)));
             }
         });
+    }
+
+    private Origin originOf(long groupId) {
+        return new Origin(host.recovery().sourceOf(groupId), host.recovery().halts());
+    }
+
+    private Captured withoutState(long groupId) {
+        Member replica = new Member(
+                position(GroupCatalog.GROUP_ID).orElseThrow().member().nodeId(), Math.max(1, storedReplicaId(groupId)));
+        ReplicaPosition empty = new ReplicaPosition(replica, EntryId.ZERO, true, Configuration.NONE);
+        backups++;
+        return new Captured(
+                GroupBackup.of(clusterId, groupId, empty, EntryId.ZERO, /* stale= */ true),
+                new GroupBackup.Content(Optional.empty(), 0, Optional.empty()),
+                empty,
+                originOf(groupId),
+                () -> backups--);
     }
 
     private void begin(long groupId, boolean stale, Consumer<GroupReply<Captured>> done) {
@@ -117,6 +155,7 @@ public final class BackupCalls {
                 GroupBackup.of(clusterId, groupId, position, last, stale),
                 new GroupBackup.Content(Optional.of(state), applied.index(), Optional.empty()),
                 position,
+                originOf(groupId),
                 () -> backups--);
         if (application instanceof DurableApplication durable) {
             CheckpointCapture capture = new CheckpointCapture(durable, captured, done);
@@ -249,12 +288,13 @@ public final class BackupCalls {
                     captured.content().state(),
                     captured.content().stateIndex(),
                     Optional.of(new Checkpoint(manifest, directory)));
-            done.accept(new GroupReply.Done<>(new Captured(captured.head(), content, captured.position(), () -> {
-                captured.release().run();
-                if (running.of(groupId) == application) {
-                    application.deleteCheckpoint(manifest);
-                }
-            })));
+            done.accept(new GroupReply.Done<>(
+                    new Captured(captured.head(), content, captured.position(), captured.origin(), () -> {
+                        captured.release().run();
+                        if (running.of(groupId) == application) {
+                            application.deleteCheckpoint(manifest);
+                        }
+                    })));
         }
 
         @Override

@@ -7,19 +7,20 @@ import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
-import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.durable.DurableApplication;
-import dev.seaworthy.engine.durable.DurableLimits;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.storage.remedy.RefusalException;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,15 +30,16 @@ import java.util.List;
  *
  * @param wallClockMicros the time since 1970. The restored log starts at this index, above every one that the group has
  *     used, also on lost replicas: indexes identify sessions, and applications use them as fencing tokens
+ * @param acceptsDamagedDatabase if not, one is refused with a {@link RefusalException}
  */
-public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
+public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase) {
     private static final int BATCH_BYTES = 1 << 20;
 
     /** Loads a backup into a new state machine in memory. */
     public ReplicaImage inMemory(InputStream backup, StateMachine machine) throws IOException {
         ApplicationStateMachine application = new ApplicationStateMachine(machine, limits);
         EntryId start = startAfter(load(backup, application), 0);
-        LogEntry restart = restartOfEvents(start, application);
+        LogEntry restart = restartOfEvents(start, application.sessions().timeNanos());
         byte[] unused = application.apply(restart.index(), restart.timeNanos(), restart.payload());
         return new ReplicaImage(
                 start, application.sessions().timeNanos(), application.snapshot(), ReplicaImage.DatabaseInstaller.NONE);
@@ -83,25 +85,27 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
             ReplicaImage.DatabaseInstaller installer)
             throws IOException {
         files.recover();
-        try (DatabaseReader reader = new DatabaseReader(files, factory, limits)) {
+        try (DatabaseReader reader = new DatabaseReader(files, factory)) {
             GroupBackup head = GroupBackup.read(backup, reader);
             reader.applyBatch();
-            Database database = reader.database;
+            SurvivingDatabase database = reader.database;
+            if (head.stale() && reader.hasFiles) {
+                // The others are checkpoints, which their source has verified.
+                database.verify();
+            }
             EntryId start = startAfter(head, database.lastCommand());
-            call(() -> database.applyAll(List.of(restartOfEvents(start, database.application())), CommandPrefix.NONE));
-            call(database.machine()::sync);
+            database.finish(List.of(restartOfEvents(start, database.timeNanos())));
             byte[] state = DurableApplication.encodeSnapshot(database.lastCommand());
-            return new ReplicaImage(
-                    start, database.application().sessions().timeNanos(), out -> out.write(state), installer);
+            return new ReplicaImage(start, database.timeNanos(), out -> out.write(state), installer);
         }
     }
 
-    private static LogEntry restartOfEvents(EntryId start, ApplicationStateMachine application) {
+    private static LogEntry restartOfEvents(EntryId start, long timeNanos) {
         return new LogEntry(
                 start.index(),
                 start.term(),
                 EntryKind.COMMAND,
-                application.sessions().timeNanos(),
+                timeNanos,
                 new ApplicationCommand.RestartEvents().encode());
     }
 
@@ -115,32 +119,18 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
                 Math.max(wallClockMicros, Math.max(head.last().index(), databaseIndex) + 1));
     }
 
-    private interface UserCall {
-        void run() throws Exception;
-    }
-
-    private static void call(UserCall call) throws IOException {
-        try {
-            call.run();
-        } catch (Exception e) {
-            throw new IOException("the durable state machine has failed with " + e, e);
-        }
-    }
-
-    private static final class DatabaseReader implements GroupBackup.Reader, AutoCloseable {
+    private final class DatabaseReader implements GroupBackup.Reader, AutoCloseable {
         private final StateFiles files;
         private final DurableStateMachine.Factory factory;
-        private final ApplicationLimits limits;
         private final List<LogEntry> batch = new ArrayList<>();
         private long batchBytes;
         private long requiredIndex;
         private boolean hasFiles;
-        private Database database;
+        private SurvivingDatabase database;
 
-        DatabaseReader(StateFiles files, DurableStateMachine.Factory factory, ApplicationLimits limits) {
+        DatabaseReader(StateFiles files, DurableStateMachine.Factory factory) {
             this.files = files;
             this.factory = factory;
-            this.limits = limits;
         }
 
         @Override
@@ -160,7 +150,11 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
 
         @Override
         public void onBlock(String file, long offset, byte[] content) throws IOException {
-            files.write(files.incoming().resolve(file), offset, content);
+            Path path = files.incoming().resolve(file);
+            files.write(path, offset, content);
+            if (!Arrays.equals(content, files.read(path, offset, content.length))) {
+                throw new IOException(path + " differs from what was written: look at the disk");
+            }
         }
 
         @Override
@@ -169,11 +163,14 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
             if (hasFiles) {
                 files.install();
             }
-            call(() -> database = Database.open(factory.open(files.current()), limits, DurableLimits.DEFAULT));
-            if (database.lastCommand() < requiredIndex) {
-                throw new IOException("its database ends at entry " + database.lastCommand() + " instead of "
-                        + requiredIndex + ": it has lost files, or belongs to another state machine");
-            }
+            database = new SurvivingDatabase(files, factory, limits, acceptsDamagedDatabase);
+            database.requireCommand(requiredIndex);
+        }
+
+        @Override
+        public void onGap(long lastIndex) throws IOException {
+            applyBatch();
+            database.skipTo(lastIndex);
         }
 
         @Override
@@ -186,7 +183,7 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
         }
 
         void applyBatch() throws IOException {
-            call(() -> database.applyMissing(batch, CommandPrefix.NONE));
+            database.apply(batch, CommandPrefix.NONE);
             batch.clear();
             batchBytes = 0;
         }
@@ -195,7 +192,7 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
         public void close() throws IOException {
             files.release(files.incoming());
             if (database != null) {
-                call(database.machine()::close);
+                database.close();
             }
         }
     }

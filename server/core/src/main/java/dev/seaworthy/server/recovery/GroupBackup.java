@@ -1,5 +1,6 @@
 package dev.seaworthy.server.recovery;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.Member;
@@ -37,7 +38,8 @@ import java.util.function.LongFunction;
  * head      big-endian: "SEASAVE" and the byte 3; the fields of this record, the hosts after their number
  * state     whether there is one; the snapshot of the state machine, in the pieces of a {@link ChunkedOutputStream}
  * database  whether there is one; a {@link Manifest}, and the content of its files
- * commands  those of the log after the state, each as index, term, time and payload; then the index 0
+ * commands  those of the log after the state, each as index, term, time and payload; then the index 0.
+ *           Entries that damage has taken are one number, the negated index of the last of them
  * checksum  SHA-256 of everything before
  * </pre>
  *
@@ -71,24 +73,34 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
         /** Called once, whichever of the earlier parts there are. */
         default void beforeCommands() throws IOException {}
 
+        /** The entries up to this one are missing. Only a backup with a database has such a gap. */
+        default void onGap(long lastIndex) throws IOException {}
+
         default void onCommand(LogEntry command) throws IOException {}
     }
 
     /** The head of a backup of this replica. */
     public static GroupBackup of(long clusterId, long groupId, ReplicaPosition replica, EntryId last, boolean stale) {
-        List<Long> hosts = replica.configuration().voters().stream()
-                .map(Member::nodeId)
-                .distinct()
-                .sorted()
-                .toList();
-        return new GroupBackup(clusterId, replica.member().nodeId(), groupId, hosts, last, stale);
+        long nodeId = replica.member().nodeId();
+        return new GroupBackup(clusterId, nodeId, groupId, hostsOf(replica.configuration(), nodeId), last, stale);
+    }
+
+    /** The hosts of the voters, or only this one if they are unknown. */
+    public static List<Long> hostsOf(Configuration configuration, long nodeId) {
+        return configuration.voters().isEmpty()
+                ? List.of(nodeId)
+                : configuration.voters().stream()
+                        .map(Member::nodeId)
+                        .distinct()
+                        .sorted()
+                        .toList();
     }
 
     /**
      * Writes the backup.
      *
      * @param files reads the database
-     * @param log gives some entries from an index on, or none if they are gone
+     * @param log gives some entries from an index on, later ones after a gap, or none if they are gone
      */
     public void write(Content content, StateFiles files, LongFunction<List<LogEntry>> log, OutputStream stream)
             throws IOException {
@@ -149,6 +161,10 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
                 throw new IOException(
                         "entry " + next + " of group " + groupId + " is unreadable, or no longer in its log");
             }
+            if (entries.get(0).index() > next) {
+                next = entries.get(0).index();
+                out.writeLong(1 - next);
+            }
             for (LogEntry entry : entries) {
                 if (entry.kind() == EntryKind.COMMAND) {
                     out.writeLong(entry.index());
@@ -182,8 +198,12 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
             }
             reader.beforeCommands();
             for (long index = in.readLong(); index != 0; index = in.readLong()) {
-                reader.onCommand(
-                        new LogEntry(index, in.readLong(), EntryKind.COMMAND, in.readLong(), Encodable.readBytes(in)));
+                if (index < 0) {
+                    reader.onGap(-index);
+                } else {
+                    reader.onCommand(new LogEntry(
+                            index, in.readLong(), EntryKind.COMMAND, in.readLong(), Encodable.readBytes(in)));
+                }
             }
             byte[] checksum = digest.digest();
             if (!Arrays.equals(checksum, in.readNBytes(checksum.length + 1))) {

@@ -42,9 +42,9 @@ public record Survivors(List<ReplicaPosition> replicas) {
         return replicas.stream().findFirst().filter(it -> ReplicaPosition.BY_RECENCY.compare(it, source) > 0);
     }
 
-    /** Those that may have lost entries. The database of each may be ahead of every log, including its own. */
-    public List<ReplicaPosition> damaged() {
-        return replicas.stream().filter(ReplicaPosition::recovering).toList();
+    /** Leaves out those that may have lost entries. */
+    public Survivors undamaged() {
+        return new Survivors(replicas.stream().filter(it -> !it.recovering()).toList());
     }
 
     /** Whether they can elect a leader by themselves, so that the group needs no recovery. */

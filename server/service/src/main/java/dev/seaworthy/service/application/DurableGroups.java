@@ -42,9 +42,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,13 +85,31 @@ public final class DurableGroups implements GroupApplication.Factory {
     public record Host(
             long clusterId, long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
 
+    /** @param files opens, closes and deletes databases */
+    public record Pools(BiConsumer<StateWorkers.Lane, Runnable> lanes, Executor files, Runnable shutdown) {
+        /** The threads of this host, which start on demand. */
+        public static Pools of(long nodeId) {
+            UnaryOperator<String> names = pool -> "seaworthy-state-" + pool + "-" + nodeId;
+            LaneThreads<StateWorkers.Lane> lanes = new LaneThreads<>(
+                    StateWorkers.Lane.class,
+                    lane -> lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY
+                            ? THREADS
+                            : BACKGROUND_THREADS,
+                    names);
+            ExecutorService files = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory(names.apply("files")));
+            return new Pools(lanes::execute, files, () -> {
+                lanes.shutdown();
+                files.shutdown();
+            });
+        }
+    }
+
     private final Host host;
     private final Path root;
     private final SpaceBudget space;
     private final LongFunction<? extends DurableStateMachine.Factory> factories;
     private final DurableMeters meters;
-    private final LaneThreads<StateWorkers.Lane> lanes;
-    private final ExecutorService filePool;
+    private final Pools pools;
     private final Map<ReplicaId, ManagedDatabase> databases = new HashMap<>();
 
     /** What runs a task, and the replica after it, while that is running. */
@@ -110,7 +130,8 @@ public final class DurableGroups implements GroupApplication.Factory {
      * @param factories gives the factory of the group with an id; called on the pool for files
      * @throws StoreException if the databases cannot be listed, because one may have to be set aside
      */
-    public DurableGroups(Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories) {
+    public DurableGroups(
+            Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories, Pools pools) {
         this.host = host;
         this.factories = factories;
         space = StateDirectory.budgetOf(host.data(), ofLog);
@@ -118,17 +139,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         deleteLoadedBackup();
         foldersAtStart = list(root);
         meters = new DurableMeters(host.meters());
-        lanes = new LaneThreads<>(
-                StateWorkers.Lane.class,
-                lane -> lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY
-                        ? THREADS
-                        : BACKGROUND_THREADS,
-                this::threadName);
-        filePool = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory(threadName("files")));
-    }
-
-    private String threadName(String pool) {
-        return "seaworthy-state-" + pool + "-" + host.nodeId();
+        this.pools = pools;
     }
 
     private static String folder(ReplicaId replica) {
@@ -138,7 +149,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     @Override
     public void retainOnly(List<ReplicaId> replicas, LongPredicate wasRemoved) {
         Set<String> kept = replicas.stream().map(DurableGroups::folder).collect(Collectors.toSet());
-        leftoversRemoved = CompletableFuture.runAsync(() -> removeAllBut(kept, wasRemoved), filePool);
+        leftoversRemoved = CompletableFuture.runAsync(() -> removeAllBut(kept, wasRemoved), pools.files());
     }
 
     private static List<Path> list(Path root) {
@@ -178,14 +189,14 @@ public final class DurableGroups implements GroupApplication.Factory {
         databases.put(replica, database);
         database.open(
                 task -> {
-                    CompletableFuture<Void> unused = leftoversRemoved.thenRunAsync(task, filePool);
+                    CompletableFuture<Void> unused = leftoversRemoved.thenRunAsync(task, pools.files());
                 },
                 () -> openNow(replica, database),
                 () -> host.thread().execute(ready));
     }
 
     private ManagedDatabase newDatabase(ReplicaId replica) {
-        return new ManagedDatabase(root.resolve(folder(replica)), filePool);
+        return new ManagedDatabase(root.resolve(folder(replica)), pools.files());
     }
 
     private DurableApplication openNow(ReplicaId replica, ManagedDatabase database) {
@@ -203,7 +214,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         }
         files.useBudget(space);
         StateWorkers workers = database.workers(
-                lanes,
+                pools.lanes(),
                 done -> host.thread()
                         .execute(() -> replicaTasks
                                 .getOrDefault(database, dropped -> {})
@@ -277,7 +288,6 @@ public final class DurableGroups implements GroupApplication.Factory {
                             + " s: the data directory stays locked until this process ends",
                     e);
         }
-        lanes.shutdown();
-        filePool.shutdown();
+        pools.shutdown().run();
     }
 }

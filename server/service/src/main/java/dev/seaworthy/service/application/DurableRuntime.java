@@ -64,7 +64,8 @@ public final class DurableRuntime implements AutoCloseable {
                 "node " + nodeId,
                 "The member halts: correct the code or the disk, and start it again",
                 new DurableMeters(meters));
-        DurablePorts ports = new DurablePorts(factory, database.files(), database.workers(lanes, replica), events);
+        DurablePorts ports =
+                new DurablePorts(factory, database.files(), database.workers(lanes::execute, replica), events);
         lock = DirectoryLock.acquire(data);
         try {
             RuntimeMarker.require(data, RuntimeMarker.SERVER);

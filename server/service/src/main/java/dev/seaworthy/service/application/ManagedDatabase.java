@@ -4,7 +4,6 @@ import dev.seaworthy.engine.durable.DatabaseLifeCycle;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,8 +64,8 @@ final class ManagedDatabase {
     }
 
     /** @param replica runs the completion of a job, and the replica after it */
-    StateWorkers workers(LaneThreads<StateWorkers.Lane> lanes, Executor replica) {
-        return (lane, work, done) -> submit(job -> lanes.execute(lane, job), () -> {
+    StateWorkers workers(BiConsumer<StateWorkers.Lane, Runnable> lanes, Executor replica) {
+        return (lane, work, done) -> submit(job -> lanes.accept(lane, job), () -> {
             work.run();
             replica.execute(done);
         });

@@ -11,6 +11,7 @@ import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.bolt.BoltWriter;
 import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.storage.Directories;

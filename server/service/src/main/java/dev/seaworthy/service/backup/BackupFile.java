@@ -4,6 +4,7 @@ import static dev.seaworthy.service.backup.Backup.BLOCK_BYTES;
 import static dev.seaworthy.service.backup.Backup.CHECKSUM_BYTES;
 
 import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.server.repair.BackupProgress;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,6 +3,7 @@ package dev.seaworthy.service.backup;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
+import dev.seaworthy.server.repair.BackupProgress;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -13,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /**
  * The checkpoint of a durable state machine inside a {@link Backup}: its {@link Manifest}, followed by the content of
@@ -59,10 +62,20 @@ public final class CheckpointArchive {
                     Files.createDirectory(target);
                     continue;
                 }
-                try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
-                    copy(item, in, out);
-                }
+                extractFile(item, in, target);
             }
+        }
+    }
+
+    private static void extractFile(Manifest.Item item, InputStream in, Path target) throws IOException {
+        CRC32C written = new CRC32C();
+        try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
+            copy(item, in, new CheckedOutputStream(out, written));
+        }
+        CRC32C read = new CRC32C();
+        Files.copy(target, new CheckedOutputStream(OutputStream.nullOutputStream(), read));
+        if (read.getValue() != written.getValue()) {
+            throw new IOException(target + " differs from what was written: look at the disk");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.server.recovery.Standby;
+import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.bolt.BoltReader;
 import dev.seaworthy.service.bolt.BoltWriter;
 import dev.seaworthy.service.protocol.Passwords;

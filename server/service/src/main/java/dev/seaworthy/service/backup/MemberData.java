@@ -2,22 +2,23 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
-import dev.seaworthy.server.recovery.LogReplay;
+import dev.seaworthy.server.repair.BackupProgress;
+import dev.seaworthy.server.repair.LogReplay;
+import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
-import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.directory.OwnerMarkers;
+import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * The data with which a member of a new cluster starts. All members of the cluster must be given the same state and the
@@ -67,6 +68,7 @@ public record MemberData(
                         .save(entry, nanos, index, members, out -> view.writeTo(progress.writing(step, out)));
                 directory.log().write(FoundingState.save(state, last, configuration, counted));
             }
+            verify(draft);
             if (state.databaseIndex() > 0) {
                 StateDirectory files = new StateDirectory(draft.resolve(StateDirectory.NAME));
                 files.recover();
@@ -80,6 +82,15 @@ public record MemberData(
         }
     }
 
+    private void verify(Path draft) throws IOException {
+        try (DataDirectory written = DataDirectory.open(draft, identity)) {
+            if (!(written.verdict() instanceof Verdict.Clean)
+                    || written.snapshots().verifyNewest() == null) {
+                throw new IOException("it differs from what was written: look at the disk");
+            }
+        }
+    }
+
     /**
      * Brings a state machine to the end of a data directory's log, including entries that may never have been
      * committed. Does not change the directory.
@@ -89,29 +100,10 @@ public record MemberData(
      * @throws StoreException if the directory is in use or unreadable, or contains another kind of state
      */
     public static EntryId replay(Path data, CompositeStateMachine state) {
-        return StoppedReplica.read(data, files -> replay(files, state, BackupProgress.NONE));
-    }
-
-    /** The same for opened files, with a report of its progress. */
-    public static EntryId replay(StoppedReplica files, CompositeStateMachine state, BackupProgress progress) {
-        try {
-            return openLog(files, state, progress).applyTo(state);
+        try (Salvage salvage = Salvage.ofStopped(data)) {
+            return new LogReplay(salvage.ofMember(), state, new Operator() {}).inMemory();
         } catch (IOException | IllegalArgumentException e) {
-            throw new StoreException("the state in " + files.data() + " cannot be read: " + e.getMessage(), e);
+            throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    static LogReplay openLog(StoppedReplica directory, CompositeStateMachine state, BackupProgress progress)
-            throws IOException {
-        return new LogReplay(
-                directory.log().restored(),
-                snapshot -> progress.reading(
-                        "loading the snapshot", directory.snapshots().open(snapshot)),
-                (first, last) -> {
-                    List<LogEntry> entries = directory.log().read(first, last);
-                    entries.forEach(entry -> progress.add("replaying the log", entry.payload().length));
-                    return entries;
-                },
-                state);
     }
 }

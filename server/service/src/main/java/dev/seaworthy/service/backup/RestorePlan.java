@@ -11,6 +11,7 @@ import dev.seaworthy.node.formation.ClusterFormation;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.recovery.FoundingState;
+import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;

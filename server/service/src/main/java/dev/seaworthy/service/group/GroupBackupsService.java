@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.etcd.SnapshotResponse;
@@ -19,15 +18,14 @@ import dev.seaworthy.etcd.groups.UnfenceCatalogRequest;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.GroupServerCore;
+import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.call.BlobStream;
 import dev.seaworthy.service.group.HostCalls.Call;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
-import dev.seaworthy.storage.state.StateDirectory;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -37,13 +35,12 @@ import java.util.function.Consumer;
 public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImplBase {
     private final HostCalls calls;
     private final GroupRestorer restorer;
-    private final StateFiles files;
+    private final HostBackups files;
 
-    /** @param data the host's data directory */
-    public GroupBackupsService(HostCalls calls, GroupRestorer restorer, Path data) {
+    public GroupBackupsService(HostCalls calls, GroupRestorer restorer, HostBackups files) {
         this.calls = calls;
         this.restorer = restorer;
-        files = new StateDirectory(data.resolve(StateDirectory.NAME));
+        this.files = files;
     }
 
     @Override
@@ -65,18 +62,9 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
                         .setLastTerm(it.last().term())
                         .setLastIndex(it.last().index())
                         .setRecovering(it.recovering())
-                        .addAllVoters(voters(it.configuration().voters()))
-                        .addAllOutgoing(voters(it.configuration().outgoing())));
+                        .addAllVoters(GroupMessages.voters(it.configuration().voters()))
+                        .addAllOutgoing(GroupMessages.voters(it.configuration().outgoing())));
         return response.build();
-    }
-
-    private static List<ReplicaPositionResponse.Voter> voters(List<Member> members) {
-        return members.stream()
-                .map(it -> ReplicaPositionResponse.Voter.newBuilder()
-                        .setNode(it.nodeId())
-                        .setReplica(it.diskId())
-                        .build())
-                .toList();
     }
 
     @Override
@@ -98,7 +86,7 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
 
     private void send(BackupCalls.Captured captured, BlobStream blobs) {
         try {
-            captured.head().write(captured.content(), files, index -> readLog(captured, index), blobs);
+            files.write(captured, index -> readLog(captured, index), blobs);
             blobs.end();
         } catch (IOException | RuntimeException e) {
             blobs.fail(Status.UNAVAILABLE
@@ -122,7 +110,7 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
     public void fence(FenceRequest request, StreamObserver<ChangeGroupResponse> client) {
         RecoveryFence fence;
         try {
-            fence = new RecoveryFence(request.getVersion(), members(request.getLostHostsList()));
+            fence = new RecoveryFence(request.getVersion(), GroupMessages.members(request.getLostHostsList()));
         } catch (IllegalArgumentException e) {
             calls.reject(client, e.getMessage());
             return;
@@ -135,7 +123,7 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
     public void unfenceCatalog(UnfenceCatalogRequest request, StreamObserver<ChangeGroupResponse> client) {
         List<Member> hosts;
         try {
-            hosts = members(request.getHostsList());
+            hosts = GroupMessages.members(request.getHostsList());
         } catch (IllegalArgumentException e) {
             calls.reject(client, e.getMessage());
             return;
@@ -152,12 +140,6 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
                 client,
                 new Call<>(GroupCatalog.GROUP_ID, true, start),
                 none -> ChangeGroupResponse.getDefaultInstance());
-    }
-
-    private static List<Member> members(List<ReplicaPositionResponse.Voter> voters) {
-        return voters.stream()
-                .map(it -> new Member(it.getNode(), it.getReplica()))
-                .toList();
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
+import dev.seaworthy.etcd.groups.ReplicaPositionResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.service.grpc.ReplicaMessages;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Converts the state of hosts and groups to responses. */
-final class GroupMessages {
+public final class GroupMessages {
     private static final int PAGE_REPLICAS_MAX = 500;
 
     private GroupMessages() {}
@@ -136,5 +137,20 @@ final class GroupMessages {
 
     private static List<Long> nodeIds(List<Member> members) {
         return members.stream().map(Member::nodeId).sorted().toList();
+    }
+
+    public static List<ReplicaPositionResponse.Voter> voters(List<Member> members) {
+        return members.stream()
+                .map(it -> ReplicaPositionResponse.Voter.newBuilder()
+                        .setNode(it.nodeId())
+                        .setReplica(it.diskId())
+                        .build())
+                .toList();
+    }
+
+    public static List<Member> members(List<ReplicaPositionResponse.Voter> voters) {
+        return voters.stream()
+                .map(it -> new Member(it.getNode(), it.getReplica()))
+                .toList();
     }
 }

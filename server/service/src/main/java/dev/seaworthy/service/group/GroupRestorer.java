@@ -8,12 +8,14 @@ import dev.seaworthy.etcd.groups.RestoreGroupRequest;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.group.HostCalls.Call;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -26,6 +28,7 @@ public final class GroupRestorer {
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final HostCalls calls;
+    private final HostBackups files;
     private final SpaceBudget space;
     private final LongFunction<? extends StateMachine> inMemory;
     private final DurableGroups durable;
@@ -38,8 +41,13 @@ public final class GroupRestorer {
 
     /** Exactly one of the last two arguments is null. */
     public GroupRestorer(
-            HostCalls calls, SpaceBudget space, LongFunction<? extends StateMachine> inMemory, DurableGroups durable) {
+            HostCalls calls,
+            HostBackups files,
+            SpaceBudget space,
+            LongFunction<? extends StateMachine> inMemory,
+            DurableGroups durable) {
         this.calls = calls;
+        this.files = files;
         this.space = space;
         this.inMemory = inMemory;
         this.durable = durable;
@@ -65,6 +73,7 @@ public final class GroupRestorer {
                             request.getHostsList(),
                             request.getReplacedVersion(),
                             request.getExemptHostsList()),
+                    request.getAcceptDamagedDatabase(),
                     upload);
         } catch (IOException e) {
             return refused(e.getMessage());
@@ -81,27 +90,37 @@ public final class GroupRestorer {
         }
     }
 
-    private GroupReply<Void> restore(BackupCalls.Target target, BackupUpload upload) throws IOException {
+    private GroupReply<Void> restore(BackupCalls.Target target, boolean acceptsDamagedDatabase, BackupUpload upload)
+            throws IOException {
         long groupId = target.groupId();
         if (groupId <= GroupCatalog.GROUP_ID) {
             return refused("a group id is at least 1, not " + groupId);
         }
-        BackupLoader loader =
-                new BackupLoader(ApplicationLimits.DEFAULT, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
-        ReplicaImage image = durable == null
-                ? loader.inMemory(upload, newStateMachine(groupId))
-                : durable.loadBackup(groupId, loader, upload);
-        SpaceBudget.Reservation reserved = space.tryReserve(
-                        durable == null ? upload.bytes() : 0, () -> 0, space.transferFloorBytes())
-                .orElseThrow(() -> new IOException("the disk of host " + calls.nodeId() + " has no space for it"));
+        BackupLoader loader = new BackupLoader(
+                ApplicationLimits.DEFAULT,
+                TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()),
+                acceptsDamagedDatabase);
+        HostBackups.Loader load = backup -> durable == null
+                ? loader.inMemory(backup, newStateMachine(groupId))
+                : durable.loadBackup(groupId, loader, backup);
+        return files.restore(
+                target, upload, load, image -> install(target, image, durable == null ? upload.bytes() : 0));
+    }
+
+    private GroupReply<Void> install(BackupCalls.Target target, ReplicaImage image, long snapshotBytes) {
+        Optional<SpaceBudget.Reservation> reserved =
+                space.tryReserve(snapshotBytes, () -> 0, space.transferFloorBytes());
+        if (reserved.isEmpty()) {
+            return refused("the disk of host " + calls.nodeId() + " has no space for it");
+        }
         GroupReply<Void> reply = calls.submit(new Call<Void>(
                         GroupCatalog.GROUP_ID,
                         true,
                         (core, done) -> core.backups().restore(target, image, done)))
                 .join();
-        reserved.release();
+        reserved.get().release();
         if (reply instanceof GroupReply.Done) {
-            LOG.warn("host {} has restored group {} from a backup", calls.nodeId(), groupId);
+            LOG.warn("host {} has restored group {} from a backup", calls.nodeId(), target.groupId());
         }
         return reply;
     }

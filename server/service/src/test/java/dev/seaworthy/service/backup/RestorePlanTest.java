@@ -15,6 +15,7 @@ import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;

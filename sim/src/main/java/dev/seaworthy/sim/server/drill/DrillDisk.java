@@ -13,14 +13,19 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
-import dev.seaworthy.server.recovery.LogReplay;
+import dev.seaworthy.server.repair.LogReplay;
+import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.SnapshotArchive;
+import dev.seaworthy.storage.repair.EntryRun;
+import dev.seaworthy.storage.repair.IntactCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Production's log store and snapshot archive on a disk without faults or latency. */
@@ -56,7 +61,18 @@ final class DrillDisk implements LogStore, SnapshotStore {
     /** Brings an empty state to the end of the log, as {@code recover} does. */
     EntryId replay(CompositeStateMachine state) throws IOException {
         Restored restored = reopen();
-        return new LogReplay(restored, archive::open, log::read, state).applyTo(state);
+        SnapshotMeta snapshot = restored.start().snapshot();
+        EntryRun entries =
+                new EntryRun(snapshot.last(), Inspector.summarize(restored).last(), first -> log.read(first, first));
+        IntactCopy copy = new IntactCopy(
+                Optional.of(() -> archive.open(snapshot)),
+                entries,
+                Optional.empty(),
+                Optional.empty(),
+                Configuration.NONE,
+                Optional.empty(),
+                false);
+        return new LogReplay(copy, state, new Operator() {}).inMemory();
     }
 
     List<LogEntry> commandsAfter(long index) {

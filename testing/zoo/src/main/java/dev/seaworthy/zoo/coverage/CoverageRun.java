@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
 import org.jacoco.core.data.ExecutionDataStore;
@@ -28,12 +29,12 @@ public final class CoverageRun implements AutoCloseable {
     /** By module, the original class files by binary name. */
     private final Map<String, SortedMap<String, byte[]>> modules = new LinkedHashMap<>();
 
+    private final SortedMap<String, byte[]> instrumented = new TreeMap<>();
     private final Runs runs;
     private final LongPredicate formation;
 
     public CoverageRun() throws IOException {
         Instrumenter instrumenter = new Instrumenter(runtime);
-        SortedMap<String, byte[]> instrumented = new TreeMap<>();
         for (String module : ProductionClasses.MODULES) {
             modules.put(module, ProductionClasses.of(module));
             for (Map.Entry<String, byte[]> type : modules.get(module).entrySet()) {
@@ -60,20 +61,32 @@ public final class CoverageRun implements AutoCloseable {
         return runs;
     }
 
+    /** Another loader of the instrumented classes, for a workload that also needs these packages. */
+    public PatchedClassLoader loaderWith(List<String> packages) {
+        return new PatchedClassLoader(instrumented, packages);
+    }
+
     /** What all runs so far have executed. No run may be in progress. */
     public List<ModuleCoverage> coverage() throws IOException {
-        ExecutionDataStore executed = new ExecutionDataStore();
-        data.collect(executed, new SessionInfoStore(), false);
         List<ModuleCoverage> coverage = new ArrayList<>();
-        for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
-            CoverageBuilder builder = new CoverageBuilder();
-            Analyzer analyzer = new Analyzer(executed, builder);
-            for (Map.Entry<String, byte[]> type : module.getValue().entrySet()) {
-                analyzer.analyzeClass(type.getValue(), type.getKey());
-            }
-            coverage.add(ModuleCoverage.of(module.getKey(), builder.getSourceFiles()));
+        for (String module : modules.keySet()) {
+            coverage.add(coverage(module, name -> true));
         }
         return coverage;
+    }
+
+    /** The same for some classes of one module, by their binary names. */
+    public ModuleCoverage coverage(String module, Predicate<String> wanted) throws IOException {
+        ExecutionDataStore executed = new ExecutionDataStore();
+        data.collect(executed, new SessionInfoStore(), false);
+        CoverageBuilder builder = new CoverageBuilder();
+        Analyzer analyzer = new Analyzer(executed, builder);
+        for (Map.Entry<String, byte[]> type : modules.get(module).entrySet()) {
+            if (wanted.test(type.getKey())) {
+                analyzer.analyzeClass(type.getValue(), type.getKey());
+            }
+        }
+        return ModuleCoverage.of(module, builder.getSourceFiles());
     }
 
     @Override

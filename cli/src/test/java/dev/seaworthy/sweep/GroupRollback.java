@@ -1,0 +1,102 @@
+package dev.seaworthy.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.server.repair.BackupFiles;
+import dev.seaworthy.server.repair.GroupRecover;
+import dev.seaworthy.server.repair.GroupRestore;
+import dev.seaworthy.server.repair.GroupSave;
+import dev.seaworthy.server.repair.HostEndpoints;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.sweep.fs.SimFileSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
+
+/** The operator saves running groups, which then take further writes, and replaces them by that backup. */
+final class GroupRollback implements Trial {
+    private static final long UNKNOWN_ID = 9;
+
+    private final HostHistory history;
+    private final Map<Long, SimFileSystem> others;
+    private final ObedientOperator operator = new ObedientOperator();
+    private final Optional<Long> group;
+    private boolean isSaved;
+
+    private GroupRollback(HostHistory history, Random random) {
+        this.history = history;
+        others = history.others(List.of());
+        group = random.nextBoolean() ? Optional.empty() : Optional.of(1L);
+    }
+
+    static Trial.Setup setUp(Random random) throws IOException {
+        HostHistory history = HostHistory.build(random);
+        return new Trial.Setup(
+                history.toString(), history.machines().get(0).synced(), it -> new GroupRollback(history, it));
+    }
+
+    private SweptCluster start(SimFileSystem files) {
+        SweptCluster cluster = history.startOthers(others, files);
+        cluster.start(1, Layouts.dataOf(files));
+        cluster.settle();
+        return cluster;
+    }
+
+    @Override
+    public void run(SimFileSystem files) throws IOException {
+        SweptCluster cluster = start(files);
+        Path backup = Layouts.homeOf(files).resolve("backup");
+        if (!isSaved) {
+            Directories.delete(backup);
+            new GroupSave(group, /* allowStale= */ false, operator)
+                    .fromHosts(cluster.endpoints(), BackupFiles.partOf(backup));
+            BackupFiles.verify(BackupFiles.partOf(backup), operator);
+            Directories.rename(BackupFiles.partOf(backup), backup);
+            isSaved = true;
+            files.faults().suspend(() -> writeAndMakeMistakes(cluster, backup));
+        }
+        operator.results.clear();
+        new GroupRestore(null, null, /* replace= */ true, List.of())
+                .run(BackupFiles.verify(backup, operator), cluster.endpoints(), operator);
+        if (operator.results.stream().anyMatch(it -> it.hosts().isEmpty())) {
+            throw new IOException(operator.warnings.toString());
+        }
+    }
+
+    /** Each of these commands would destroy data, or cannot succeed. */
+    private void writeAndMakeMistakes(SweptCluster cluster, Path backup) {
+        cluster.write(1);
+        assertTrue(BackupFiles.isAt(backup));
+        HostEndpoints hosts = cluster.endpoints();
+        BackupFiles files = assertDoesNotThrow(() -> BackupFiles.verify(backup, operator));
+        GroupRecover recover = new GroupRecover(operator, backup.getParent(), List.of(), List.of());
+        Stream.<Executable>of(
+                        () -> new GroupRestore(null, null, /* replace= */ false, List.of()).run(files, hosts, operator),
+                        () -> new GroupRestore(UNKNOWN_ID, List.of(UNKNOWN_ID), /* replace= */ true, List.of())
+                                .run(files, hosts, operator),
+                        () -> new GroupSave(Optional.of(UNKNOWN_ID), /* allowStale= */ true, operator)
+                                .fromHosts(hosts, backup.resolveSibling("none")),
+                        () -> recover.run(Optional.of(1L), hosts),
+                        () -> recover.run(Optional.of(UNKNOWN_ID), hosts))
+                .forEach(mistake -> assertThrows(StoreException.class, mistake));
+        assertEquals(history.written().get(1L) + 2, cluster.write(1));
+    }
+
+    @Override
+    public void check(SimFileSystem files) {
+        SweptCluster cluster = start(files);
+        history.written()
+                .forEach((groupId, count) -> assertEquals(
+                        Optional.of(Values.upTo(SweptCluster.seriesOf(groupId), count)), cluster.valuesOf(groupId)));
+        cluster.stop();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.seaworthy.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LevelDbStore;
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.LogStoreProvider;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.sweep.fs.SimFileSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Random;
+
+/** {@code storage migrate} and {@code storage upgrade}. At any moment, the member can start with its whole log. */
+record Migration(int steps, boolean viaCustomStore) implements Trial {
+    /** A user's store. */
+    private static final LogStoreProvider CUSTOM = new LogStoreProvider() {
+        @Override
+        public String name() {
+            return "custom";
+        }
+
+        @Override
+        public OrderedStore open(Path folder) throws IOException {
+            return Directories.isEmpty(folder) ? LevelDbStore.create(folder) : LevelDbStore.open(folder);
+        }
+    };
+
+    static Trial.Setup setUp(Random random) throws IOException {
+        SimFileSystem files = Layouts.newMachine();
+        String description = SweptMember.build(Layouts.dataOf(files), false, random) + Layouts.vary(files, random);
+        Migration trial =
+                new Migration(SweptMember.stepsIn(Layouts.dataOf(files.restart()), false), random.nextInt(3) == 0);
+        return new Trial.Setup(description, files.synced(), unused -> trial);
+    }
+
+    @Override
+    public void run(SimFileSystem files) {
+        Path data = Layouts.dataOf(files);
+        if (viaCustomStore) {
+            LogMigration.migrate(data, CUSTOM);
+        } else {
+            LogMigration.migrate(data, LogStoreKind.SEGMENTS);
+        }
+        LogMigration.migrate(data, CUSTOM, LogStoreKind.LEVELDB);
+        assertTrue(LogMigration.upgradeFormat(data));
+    }
+
+    @Override
+    public void checkInterrupted(SimFileSystem files) throws IOException {
+        Path data = Layouts.dataOf(files);
+        if (IdentityFile.customLogStoreOf(IdentityFile.read(data)).isPresent()) {
+            LogMigration.migrate(data, CUSTOM, LogStoreKind.SEGMENTS);
+        }
+        assertEquals(steps, SweptMember.stepsIn(data, false));
+    }
+
+    @Override
+    public void check(SimFileSystem files) throws IOException {
+        assertFalse(DataDirectory.hasUnpackedLog(Layouts.dataOf(files)));
+        checkInterrupted(files);
+    }
+}

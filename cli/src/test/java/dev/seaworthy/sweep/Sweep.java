@@ -1,0 +1,109 @@
+package dev.seaworthy.sweep;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.server.repair.HostCallException;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.sweep.fs.Faults;
+import dev.seaworthy.sweep.fs.SimFileSystem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/** Runs the procedure of a seed once undisturbed, and then with each kind of fault at each call. */
+enum Sweep {
+    MEMBER_LIFE(MemberLife::setUp, EnumSet.complementOf(EnumSet.of(Faults.Kind.WRONG_WRITE))),
+    MIGRATION(Migration::setUp, EnumSet.allOf(Faults.Kind.class)),
+    MEMBER_REPAIR(MemberRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
+    HOST_REPAIR(HostRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
+    GROUP_RESTORE(GroupRollback::setUp, EnumSet.allOf(Faults.Kind.class));
+
+    /** A stride that runs no fault. */
+    static final int UNDISTURBED = 0;
+
+    private interface Builder {
+        Trial.Setup setUp(Random random) throws IOException;
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // a static method
+    private final Builder builder;
+
+    @SuppressWarnings("ImmutableEnumChecker") // never changed
+    private final Set<Faults.Kind> kinds;
+
+    Sweep(Builder builder, Set<Faults.Kind> kinds) {
+        this.builder = builder;
+        this.kinds = kinds;
+    }
+
+    Trial.Setup setUp(long seed) throws IOException {
+        return builder.setUp(new Random(Digest.mix(seed)));
+    }
+
+    /**
+     * Returns how many faults have struck.
+     *
+     * @param stride one in so many calls gets a fault
+     */
+    int run(long seed, int stride) throws IOException {
+        Trial.Setup setup = setUp(seed);
+        attempt(seed, setup, null, 0);
+        int struck = 0;
+        for (Faults.Kind kind : stride == UNDISTURBED ? Set.<Faults.Kind>of() : kinds) {
+            // Few writes have a user's data, and most calls only read.
+            int step = kind == Faults.Kind.WRONG_WRITE
+                    ? 1 + stride / 20
+                    : kind == Faults.Kind.IO_ERROR ? 4 * stride - 3 : stride;
+            for (int call = Math.floorMod(Digest.mix(seed + kind.name().hashCode()), step);
+                    attempt(seed, setup, kind, call);
+                    call += step) {
+                struck++;
+            }
+        }
+        return struck;
+    }
+
+    /** Returns whether the fault has struck. The power may fail again during the repetition. */
+    boolean attempt(long seed, Trial.Setup setup, Faults.Kind kind, int call) {
+        Random random = new Random(Digest.mix(seed << 20 | call));
+        Trial trial = setup.trials().apply(new Random(Digest.mix(~seed)));
+        List<Throwable> struck = new ArrayList<>();
+        SimFileSystem files = setup.files().restart();
+        files.faults().plan(kind, call);
+        try {
+            while (!completes(trial, files, struck)) {
+                files = files.faults().has(Faults.Kind.POWER_FAILURE) ? files.failPower(random) : files.restart();
+                trial.checkInterrupted(files.restart());
+                if (struck.size() == 1 && random.nextBoolean()) {
+                    files.faults().plan(Faults.Kind.POWER_FAILURE, random.nextInt(1 << random.nextInt(9)));
+                }
+            }
+            trial.check(files.failPower(random));
+            return !struck.isEmpty();
+        } catch (IOException | RuntimeException | AssertionError e) {
+            AssertionError failure = new AssertionError(
+                    this + ", seed " + seed + " (" + setup.description() + "), call " + call + " "
+                            + struck.stream().map(Throwable::getMessage).toList() + ": " + e,
+                    e);
+            struck.forEach(failure::addSuppressed);
+            throw failure;
+        }
+    }
+
+    private static boolean completes(Trial trial, SimFileSystem files, List<Throwable> struck) throws IOException {
+        try {
+            trial.run(files);
+            files.faults().requireAlive();
+            return true;
+        } catch (Faults.KilledError | IOException | StoreException | HostCallException e) {
+            if (files.faults().struck().isEmpty()) {
+                throw e;
+            }
+            return false;
+        } finally {
+            files.faults().struck().ifPresent(struck::add);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.seaworthy.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.LongConsumer;
+
+/**
+ * Runs all sweeps for a seed: several setups without an interruption, and one with them. {@code CoverageFloorsTest}
+ * does that in every build, at a sample of the calls.
+ */
+public final class Sweeps implements LongConsumer {
+    private static final int SETUPS_PER_SEED = 10;
+
+    @Override
+    public void accept(long seed) {
+        try {
+            for (Sweep sweep : Sweep.values()) {
+                boolean ofHosts = sweep == Sweep.HOST_REPAIR || sweep == Sweep.GROUP_RESTORE;
+                assertTrue(
+                        sweep.run(seed, ofHosts ? 100 : 60) > 0 || sweep == Sweep.MEMBER_REPAIR, "no fault has struck");
+            }
+            for (long other = seed * SETUPS_PER_SEED; other < (seed + 1) * SETUPS_PER_SEED; other++) {
+                Sweep.MEMBER_REPAIR.run(other, Sweep.UNDISTURBED);
+                Sweep.HOST_REPAIR.run(other, Sweep.UNDISTURBED);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

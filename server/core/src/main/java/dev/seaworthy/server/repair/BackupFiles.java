@@ -1,0 +1,132 @@
+package dev.seaworthy.server.repair;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.SetAside;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Verified backups of groups: one file, or the folder of a whole cluster.
+ *
+ * <pre>
+ * catalog        says which groups there must be, and where they belong
+ * group-N        a {@link GroupBackup}
+ * group-N.lost   in its place, if no replica was left
+ * </pre>
+ *
+ * @param backups in a folder, the catalog's comes first
+ * @param lost the ids of the groups without a backup
+ */
+public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
+    /** @param hosts the node ids on which the group was placed */
+    public record Item(Path file, GroupBackup head, List<Long> hosts, long bytes) {}
+
+    /** Whether a path seems to be such a file or folder. */
+    public static boolean isAt(Path path) {
+        if (Files.isDirectory(path)) {
+            try (Stream<Path> files = Files.list(path)) {
+                return files.anyMatch(BackupFiles::isPartOfFolder);
+            } catch (IOException unreadable) {
+                return false;
+            }
+        }
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(path))) {
+            return in.readLong() == GroupBackup.MAGIC;
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    static Path fileOf(Path folder, long groupId) {
+        return folder.resolve(groupId == GroupCatalog.GROUP_ID ? "catalog" : "group-" + groupId);
+    }
+
+    static Path lostMarkerOf(Path folder, long groupId) {
+        return folder.resolve("group-" + groupId + ".lost");
+    }
+
+    static boolean isPartOfFolder(Path file) {
+        return file.getFileName().toString().matches("catalog|group-[0-9]+(\\.lost)?");
+    }
+
+    static String nameOf(long groupId) {
+        return groupId == GroupCatalog.GROUP_ID ? "the catalog" : "group " + groupId;
+    }
+
+    /**
+     * Reads every byte, in constant memory except for the catalog.
+     *
+     * @throws IOException if anything is missing or invalid
+     */
+    public static BackupFiles verify(Path path, BackupProgress progress) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return new BackupFiles(path, List.of(verifyFile(path, progress)), List.of());
+        }
+        if (Files.notExists(fileOf(path, GroupCatalog.GROUP_ID))) {
+            throw new IOException(path + " is incomplete: it lacks catalog. Its files can be used one by one");
+        }
+        Item catalog = verifyFile(fileOf(path, GroupCatalog.GROUP_ID), progress);
+        List<Item> backups = new ArrayList<>(List.of(catalog));
+        List<Long> lost = new ArrayList<>();
+        for (GroupPlacement placement : placementsIn(path)) {
+            Path file = fileOf(path, placement.groupId());
+            if (Files.exists(file)) {
+                Item item = verifyFile(file, progress);
+                if (item.head().groupId() != placement.groupId()
+                        || item.head().clusterId() != catalog.head().clusterId()) {
+                    throw new IOException(file + " belongs elsewhere: it is " + describe(item.head()));
+                }
+                backups.add(new Item(file, item.head(), placement.hosts(), item.bytes()));
+            } else if (Files.exists(lostMarkerOf(path, placement.groupId()))) {
+                lost.add(placement.groupId());
+            } else {
+                throw new IOException(path + " is incomplete: it lacks " + file.getFileName());
+            }
+        }
+        return new BackupFiles(path, backups, lost);
+    }
+
+    static Collection<GroupPlacement> placementsIn(Path folder) throws IOException {
+        try (InputStream in = Files.newInputStream(fileOf(folder, GroupCatalog.GROUP_ID))) {
+            return BackupLoader.catalog(in).placementsAfter(GroupCatalog.GROUP_ID);
+        }
+    }
+
+    static Item verifyFile(Path file, BackupProgress progress) throws IOException {
+        InputStream in = progress.reading("verifying " + file.getFileName(), Files.newInputStream(file));
+        try (in) {
+            GroupBackup head = GroupBackup.read(in, new GroupBackup.Reader() {});
+            return new Item(file, head, head.hosts(), Files.size(file));
+        } catch (IOException e) {
+            throw new IOException(file + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    public static String describe(GroupBackup head) {
+        return nameOf(head.groupId()) + " of cluster " + head.clusterId() + ", up to entry "
+                + head.last().index() + " of term " + head.last().term() + " on host " + head.nodeId();
+    }
+
+    /** The name of a file while it is written. It is always the same, so that killed commands leave only one. */
+    public static Path partOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".part");
+    }
+
+    static void renameKeepingOld(Path from, Path to) throws IOException {
+        if (Files.exists(to) && Files.mismatch(from, to) >= 0) {
+            SetAside.move(to);
+        }
+        Directories.rename(from, to);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.seaworthy.server.repair;
+
+import dev.seaworthy.engine.catalog.CatalogCommand;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.storage.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Restores backups of groups into running hosts.
+ *
+ * @param groupId the id that the only group gets; null for its own
+ * @param hostIds the hosts for the replicas; null for those that each group had
+ * @param replace whether groups that exist lose their data
+ * @param lost hosts that are down, and are lost or will not start with release 0.3.0
+ */
+public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace, List<Long> lost) {
+    /** Checks all backups against the cluster, and then restores them one by one. */
+    public void run(BackupFiles files, HostEndpoints endpoints, Operator operator) throws IOException {
+        boolean isFolder = Files.isDirectory(files.path());
+        if (isFolder && groupId != null) {
+            throw new StoreException(
+                    "to restore one group, name its file, such as " + BackupFiles.fileOf(files.path(), groupId));
+        }
+        if (!isFolder && files.backups().get(0).head().groupId() == GroupCatalog.GROUP_ID) {
+            throw new StoreException("the catalog is restored together with its groups: name the folder of"
+                    + " 'snapshot save --all-groups'. If hosts have survived, use 'seaworthy recover'");
+        }
+        RunningHosts hosts = new RunningHosts(endpoints);
+        hosts.requireAll();
+        GroupCatalog catalog = hosts.catalog(/* allowStale= */ false);
+        GroupResults results = new GroupResults(operator);
+        RestoreMarker marker = new RestoreMarker(files.path(), hosts.clusterId());
+        Map<BackupFiles.Item, BackupCalls.Target> plan = plan(files, catalog, hosts, marker, results);
+        List<Long> done = new ArrayList<>();
+        for (Map.Entry<BackupFiles.Item, BackupCalls.Target> step : plan.entrySet()) {
+            BackupCalls.Target target = step.getValue();
+            results.attempt(target.groupId(), isFolder, hosts, () -> {
+                hosts.restore(step.getKey().file(), target, operator);
+                if (isFolder && replace) {
+                    marker.add(step.getKey().head(), hosts.restoredReplicaId(target), operator);
+                }
+                done.add(target.groupId());
+                results.add(target.groupId(), "restored", target.nodeIds(), "");
+            });
+        }
+        if (done.size() == plan.size()) {
+            marker.delete();
+        }
+        files.lost().forEach(id -> results.addFailure(id, "missing", " in the backup"));
+    }
+
+    private Map<BackupFiles.Item, BackupCalls.Target> plan(
+            BackupFiles files, GroupCatalog catalog, RunningHosts hosts, RestoreMarker marker, GroupResults results) {
+        boolean isFolder = Files.isDirectory(files.path());
+        Map<BackupFiles.Item, BackupCalls.Target> plan = new LinkedHashMap<>();
+        List<GroupPlacement> kept = new ArrayList<>();
+        for (BackupFiles.Item item :
+                files.backups().subList(isFolder ? 1 : 0, files.backups().size())) {
+            long id = Objects.requireNonNullElse(groupId, item.head().groupId());
+            GroupPlacement present = catalog.placement(id);
+            if (isFolder && catalog.isDeleted(id)) {
+                results.addFailure(id, "deleted", " since; to get it back, restore its file with another --group");
+            } else if (isFolder
+                    && present != null
+                    && (replace
+                            ? marker.has(item.head(), present)
+                            : present.founders().isEmpty())
+                    && hosts.of(present).canElect()) {
+                kept.add(present);
+            } else if (present == null || replace || awaitsBackup(present, hosts)) {
+                plan.put(item, target(id, item, catalog, hosts));
+            } else {
+                throw new StoreException("nothing was changed, because group " + id + " exists: restore " + item.file()
+                        + " with --replace, which deletes its data, or with another --group");
+            }
+        }
+        // The catalog does not say from which backup they were restored, so success would be a guess.
+        if (!replace && plan.isEmpty() && !kept.isEmpty()) {
+            throw new StoreException("nothing was changed, because all groups exist. If they were restored from this"
+                    + " backup, that is complete. Otherwise give --replace, which deletes their data");
+        }
+        String why = replace ? "it has been restored before" : "an earlier restore or recovery has created it";
+        kept.forEach(it -> results.add(it.groupId(), "kept", it.hosts(), ", because " + why));
+        return plan;
+    }
+
+    /** Whether a restore was interrupted after the catalog had replaced the replicas. */
+    private static boolean awaitsBackup(GroupPlacement placement, RunningHosts hosts) {
+        GroupPlacement.Assignment first = placement.restoringReplica();
+        return first != null
+                && hosts.contains(first.host())
+                && hosts.lacksReplica(first, placement.groupId())
+                && hosts.of(placement).mostRecent().isEmpty();
+    }
+
+    private BackupCalls.Target target(long id, BackupFiles.Item item, GroupCatalog catalog, RunningHosts hosts) {
+        if (catalog.isDeleted(id)) {
+            throw new StoreException("nothing was changed, because group " + id + " was deleted: restore " + item.file()
+                    + " with another --group");
+        }
+        return target(id, Objects.requireNonNullElse(hostIds, item.hosts()), catalog.placement(id), hosts, lost);
+    }
+
+    /** @param present null if the group does not exist */
+    static BackupCalls.Target target(
+            long id, List<Long> nodeIds, GroupPlacement present, RunningHosts hosts, List<Long> lost) {
+        try {
+            CatalogCommand.requireValid(id, nodeIds);
+        } catch (IllegalArgumentException e) {
+            throw new StoreException(e.getMessage() + ": see --group and --hosts", e);
+        }
+        hosts.requireAnswers(nodeIds, "start them, or choose others for group " + id + " with --hosts");
+        return new BackupCalls.Target(id, nodeIds, present == null ? 0 : present.version(), lost);
+    }
+}

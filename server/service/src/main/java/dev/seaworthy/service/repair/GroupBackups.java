@@ -1,0 +1,136 @@
+package dev.seaworthy.service.repair;
+
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.server.repair.BackupFiles;
+import dev.seaworthy.server.repair.BackupProgress;
+import dev.seaworthy.server.repair.GroupRestore;
+import dev.seaworthy.server.repair.GroupSave;
+import dev.seaworthy.server.repair.Operator;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StoreException;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves and restores the groups of a running cluster of hosts, in the files of {@code seaworthy snapshot}. Methods
+ * block, and are thread-safe for different files. They throw
+ *
+ * <ul>
+ *   <li>{@link IOException} if a file cannot be read or written, or is no valid backup;
+ *   <li>{@link StoreException} if the request does not fit the cluster, which is then unchanged;
+ *   <li>{@link KvClientException} if a call fails. Its kind says whether a restore may have happened.
+ * </ul>
+ */
+public final class GroupBackups implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupBackups.class);
+
+    /** What a restore does with a group that exists. */
+    public enum IfExists {
+        REFUSE,
+        /** Its present data is deleted on all hosts. */
+        REPLACE
+    }
+
+    private final List<HostPort> hosts;
+    private final Duration timeout;
+    private final KvClient client;
+
+    /**
+     * Connects on the first use.
+     *
+     * @param hosts the client addresses of all hosts
+     * @param tls the files of an administrator; empty for plain text
+     * @param timeout how long to wait for each answer
+     */
+    public GroupBackups(List<HostPort> hosts, Optional<TlsFiles> tls, Duration timeout) throws IOException {
+        this.hosts = List.copyOf(hosts);
+        this.timeout = timeout;
+        client = new KvClient(hosts, tls, timeout);
+    }
+
+    /**
+     * Saves a group with every command that was acknowledged before the call.
+     *
+     * @param file must not exist. It appears when it is durable and verified
+     */
+    public void save(long groupId, Path file) throws IOException {
+        save(Optional.of(groupId), file);
+    }
+
+    /** The same for the catalog and all groups, into a new folder. Each group is saved at its own moment. */
+    public void saveAll(Path folder) throws IOException {
+        save(Optional.empty(), folder);
+    }
+
+    private void save(Optional<Long> group, Path target) throws IOException {
+        if (Files.exists(target)) {
+            throw new FileAlreadyExistsException(target.toString(), null, "choose another name");
+        }
+        Path part = BackupFiles.partOf(target);
+        GrpcHostConnection.run(
+                client,
+                hosts,
+                timeout,
+                it -> new GroupSave(group, /* allowStale= */ false, new Outcomes()).fromHosts(it, part));
+        BackupFiles.verify(part, BackupProgress.NONE);
+        Directories.rename(part, target);
+    }
+
+    /**
+     * Restores a file, or every group of a folder, on the hosts that each group had. After a failure, a repetition
+     * continues with the groups that are left.
+     *
+     * @throws IOException also if some groups of a folder were not restored; the message names them
+     */
+    public void restore(Path backup, IfExists ifExists) throws IOException {
+        restore(backup, new GroupRestore(null, null, ifExists == IfExists.REPLACE, List.of()));
+    }
+
+    /** Restores a file as the group with this id, on the hosts with these node ids. */
+    public void restoreAs(Path file, long groupId, List<Long> nodeIds, IfExists ifExists) throws IOException {
+        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE, List.of()));
+    }
+
+    private void restore(Path backup, GroupRestore restore) throws IOException {
+        BackupFiles files = BackupFiles.verify(backup, BackupProgress.NONE);
+        Outcomes outcomes = new Outcomes();
+        GrpcHostConnection.run(client, hosts, timeout, it -> restore.run(files, it, outcomes));
+        if (!outcomes.failed.isEmpty()) {
+            throw new IOException(
+                    "the groups " + outcomes.failed + " were not restored from " + backup + "; the log has the causes");
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    private static final class Outcomes implements Operator {
+        private final List<Long> failed = new ArrayList<>();
+
+        @Override
+        public void onWarning(String warning) {
+            LOG.warn("{}", warning);
+        }
+
+        @Override
+        public void onResult(Operator.Result result) {
+            if (result.hosts().isEmpty()) {
+                failed.add(result.groupId());
+                onWarning(result.describe());
+            }
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.seaworthy.storage.remedy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The next step of a repair. Messages print it, and tests carry it out. Immutable. */
+public sealed interface Remedy {
+    /** Sentences for an operator, without the final period. */
+    String text();
+
+    /** The arguments of each {@code seaworthy} command that the text names, in order. */
+    default List<List<String>> commands() {
+        return List.of();
+    }
+
+    /** Repeat the command with an option that accepts one kind of loss. */
+    enum Accept implements Remedy {
+        DAMAGE("--accept-damage"),
+        DAMAGED_DATABASE("--accept-damaged-database");
+
+        public final String option;
+
+        Accept(String option) {
+            this.option = option;
+        }
+
+        @Override
+        public String text() {
+            return "Prefer another survivor or a backup that has more. Otherwise repeat the command with " + option;
+        }
+    }
+
+    /** Nothing here is intact. */
+    record UseOtherCopy() implements Remedy {
+        @Override
+        public String text() {
+            return "Use another survivor, or a backup";
+        }
+    }
+
+    record MoveAway(Path path) implements Remedy {
+        @Override
+        public String text() {
+            return "Move " + path + " away, and try again";
+        }
+    }
+
+    /** Make a cluster of one from a stopped member, in its directory. */
+    record RecoverMember(Path data) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(List.of("recover", "--force-new-cluster", "--data", data.toString(), Accept.DAMAGE.option));
+        }
+
+        @Override
+        public String text() {
+            return "If no majority is left, run " + quoted(commands().get(0));
+        }
+    }
+
+    /** Take the data out of a directory that cannot be used again. */
+    record SaveAndRestore(Path data, boolean isHost) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            String option = isHost ? "--all-groups" : Accept.DAMAGE.option;
+            return List.of(List.of("snapshot", "save", "salvaged", "--allow-stale", "--data", data.toString(), option));
+        }
+
+        @Override
+        public String text() {
+            return "If no majority is left, run " + quoted(commands().get(0)) + ", and restore that backup "
+                    + (isHost ? "on other hosts" : "in another directory");
+        }
+    }
+
+    /** Start the host, and recover those of its groups that have no quorum. */
+    record RecoverGroups() implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(List.of("recover", "--force-new-cluster", "--all-groups", Accept.DAMAGE.option));
+        }
+
+        @Override
+        public String text() {
+            return "Start this host. If a group then has no quorum, run "
+                    + quoted(commands().get(0));
+        }
+    }
+
+    record RecoverCatalog(long nodeId) implements Remedy {
+        @Override
+        public String text() {
+            return "Stop host " + nodeId + " alone, and recover the catalog there with --group 0 --data DIR";
+        }
+    }
+
+    /** Read the files of a replica that its running host cannot save. */
+    record SaveStoppedGroup(long groupId, long nodeId) implements Remedy {
+        @Override
+        public String text() {
+            return "Retry, or stop host " + nodeId
+                    + ", run `seaworthy snapshot save FILE --allow-stale --data DIR --group " + groupId
+                    + "`, start it, and restore that file with --replace";
+        }
+    }
+
+    /** Replace a group by a backup. */
+    record RestoreGroup(Path file, List<Long> hosts, List<Long> lost) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(Stream.concat(
+                            Stream.of("snapshot", "restore", file.toString(), "--replace", "--hosts", joined(hosts)),
+                            lost.isEmpty() ? Stream.empty() : Stream.of("--lost", joined(lost)))
+                    .toList());
+        }
+
+        @Override
+        public String text() {
+            return "Correct that and retry, or give up that replica's data with "
+                    + quoted(commands().get(0));
+        }
+    }
+
+    private static String joined(List<Long> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    private static String quoted(List<String> arguments) {
+        return arguments.stream()
+                .map(it -> it.matches("[\\w/.,:=-]+") ? it : "'" + it.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" ", "`seaworthy ", "`"));
+    }
+}
