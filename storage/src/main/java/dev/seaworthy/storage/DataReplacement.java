@@ -188,7 +188,8 @@ public final class DataReplacement {
             Path target = to.resolve(file.getFileName());
             if (file.equals(kept) || file.equals(made) || file.endsWith(Layout.IDENTITY)) {
                 continue;
-            } else if (isOnOwnDisk(target)) {
+            }
+            if (isOnOwnDisk(target)) {
                 Folders.replaceContent(file, target);
             } else if (isOnOwnDisk(file)) {
                 if (Files.notExists(target)) {

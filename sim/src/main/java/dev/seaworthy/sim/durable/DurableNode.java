@@ -292,12 +292,21 @@ public final class DurableNode {
         owners.mix(syncedIndex % 2 == 0);
         wipe();
         if (copy != null && draws.percent(70)) {
-            FileImage files = FileImage.EMPTY.with(StateDisk.CURRENT, copy.files());
-            disk.reset(new StateDisk.State(files, files, files));
-            syncedIndex = copy.index();
-            opening = Opening.AFTER_POWER_FAILURE;
+            restore(copy);
         }
         host.trace("loses its database after index " + syncedIndex);
+    }
+
+    /** The replica, which does not run, gets the database in a folder, which ends at this index. */
+    public void restore(Path folder, long index) {
+        restore(new Copy(FileImage.read(folder), index));
+    }
+
+    private void restore(Copy copy) {
+        FileImage files = FileImage.EMPTY.with(StateDisk.CURRENT, copy.files());
+        disk.reset(new StateDisk.State(files, files, files));
+        syncedIndex = copy.index();
+        opening = Opening.AFTER_POWER_FAILURE;
     }
 
     /** Whether the database durably has all commands up to this index. */

@@ -8,7 +8,6 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
-import dev.seaworthy.sim.group.GroupHistory.Invocation;
 import dev.seaworthy.sim.group.GroupHistory.Proposal;
 import dev.seaworthy.sim.group.served.AttemptMonitor;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
@@ -20,7 +19,6 @@ final class CallMonitor implements AttemptMonitor {
     private static final int PATIENCE_TIMEOUTS = 2;
 
     private final HostCluster cluster;
-    private final GroupGhost group;
     private final HostProcess process;
     private final int node;
     private final long minIndex;
@@ -28,31 +26,34 @@ final class CallMonitor implements AttemptMonitor {
     private final boolean waitsForCatalog;
 
     /** Null if it opens or closes a session. */
-    private final Invocation invocation;
+    private final ClientOperation operation;
 
     /** Null unless it is a linearizable read that goes straight to the replica. */
     private final OutcomeOracle.Request read;
+
+    /** The generation that has got it. */
+    GroupGhost group;
 
     private Proposal proposal;
     private long committedIndex;
     private ReadOutcome.Answered answered;
     private boolean timed;
 
-    CallMonitor(HostCluster cluster, int node, GroupGhost group, Invocation invocation, long minIndex) {
+    CallMonitor(HostCluster cluster, int node, GroupGhost group, ClientOperation operation, long minIndex) {
         this.cluster = cluster;
         World world = cluster.world();
         this.node = node;
         this.group = group;
-        this.invocation = invocation;
+        this.operation = operation;
         this.minIndex = minIndex;
         process = cluster.host(node).process;
         arrivedNanos = world.now();
-        if (invocation != null) {
-            group.history.onReceived(invocation, node);
+        if (operation != null) {
+            group.history.onReceived(operation, node);
         }
         // A host that has not heard of the group asks the catalog, which may have its own trouble.
         waitsForCatalog = group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
-        boolean reads = invocation != null && invocation.operation.request() == ClientRequest.Kind.READ;
+        boolean reads = operation != null && operation.request() == ClientRequest.Kind.READ;
         read = reads && !waitsForCatalog ? world.outcomes().read(node, arrivedNanos) : null;
 
         world.checkAfter(PATIENCE_TIMEOUTS * world.timeoutNanos(), () -> time(null));
@@ -60,8 +61,9 @@ final class CallMonitor implements AttemptMonitor {
 
     @Override
     public void onProposed(byte[] command) {
+        group = process.running(group.id) == null ? group : process.running(group.id).group;
         group.service.onProposed(node);
-        proposal = group.history.propose(invocation, command);
+        proposal = group.history.propose(operation, command);
     }
 
     @Override
@@ -80,12 +82,13 @@ final class CallMonitor implements AttemptMonitor {
             onRefused(failed.reason());
         } else {
             answered = (ReadOutcome.Answered) outcome;
-            checkRead(invocation.operation, answered.appliedIndex());
+            checkRead(answered.appliedIndex());
         }
     }
 
-    private void checkRead(ClientOperation operation, long appliedIndex) {
+    private void checkRead(long appliedIndex) {
         ReplicaMonitor replica = process.replicas.get(group.id);
+        group = replica.group;
         if (operation.request() == ClientRequest.Kind.READ) {
             replica.onReadServed(operation.client(), operation.number(), appliedIndex);
         } else {

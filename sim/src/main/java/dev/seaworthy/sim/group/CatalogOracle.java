@@ -143,6 +143,15 @@ final class CatalogOracle implements CatalogChange.Monitor {
             if (current != null) {
                 move(viaNodeId, current, move);
             }
+        } else if (command instanceof CatalogCommand.Restore restore) {
+            if (current != null
+                    && current.version() == restore.replacedVersion()
+                    && place(groupId, restore.hosts(), restore.groupsPerHostMax())) {
+                entries.get(groupId).holders().retainAll(restore.hosts());
+                cluster.groups.get(groupId).onPlaced(null);
+                Member first = new Member(viaNodeId, version);
+                cluster.groups.put(groupId, new GroupGhost(cluster, groupId, Configuration.ofVoters(List.of(first))));
+            }
         } else if (command instanceof CatalogCommand.FinishMove finish) {
             if (current != null && current.moving() && current.version() == finish.version()) {
                 version++;
@@ -171,7 +180,10 @@ final class CatalogOracle implements CatalogChange.Monitor {
         List<Member> removed = current.target().stream()
                 .filter(it -> !move.hosts().contains(it))
                 .toList();
-        if (added.size() + removed.size() != 1) {
+        if (added.isEmpty() && removed.isEmpty()) {
+            // A host lifts the fence of a recovery, which answers no request.
+            return;
+        } else if (added.size() + removed.size() != 1) {
             report(
                     "MEMBER_CHANGE_LOST",
                     "the change of one member moves g",

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * hosts are lost. The operator recovers the catalog and the groups, or restores them, while survivors lose power or run
  * out of file descriptors, and lost hosts return for a moment. Then those return for good.
  */
-final class DisasterDrill {
+final class DisasterDrill implements DrillOperator.Disaster {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
     private static final int ATTEMPTS_MAX = 60;
 
@@ -111,7 +111,7 @@ final class DisasterDrill {
                 .map(it -> new Member(it.id, it.member().diskId() + 1))
                 .toList();
         cluster.hosts.forEach(it -> it.reinstall(founders.get(it.id - 1), Configuration.ofVoters(founders)));
-        operator = new DrillOperator(cluster, survivors);
+        operator = new DrillOperator(cluster, survivors, this);
         writing = true;
         oldHost = draws.percent(50) ? draws.oneOf(cluster.hosts) : null;
         cluster.trace(0, HostCluster.NO_GROUP, () -> "a disaster drill begins, with empty disks");
@@ -250,17 +250,18 @@ final class DisasterDrill {
             required.put(groupId, List.of());
             operator.restore(groupId, someSurvivors(), lostIds);
         } else {
-            operator.recoverGroups(someSurvivors(), lostIds);
+            operator.recover(Optional.empty(), someSurvivors(), lostIds);
         }
     }
 
-    /** Loads a backup that the operator has sent to a host. */
-    ReplicaImage load(long groupId, byte[] backup) {
+    @Override
+    public ReplicaImage load(long groupId, byte[] backup) {
         return oracle.load(backup, required.get(groupId));
     }
 
     /** Once, lets the lost hosts run for a while before the operator's next call. A survivor may restart meanwhile. */
-    void mayReturnLostHosts() {
+    @Override
+    public void onFencing() {
         if (!fenced && !haveLostHostsReturned && draws.percent(60)) {
             haveLostHostsReturned = true;
             survivors.stream().filter(it -> draws.percent(30)).forEach(DisasterDrill::failPower);
@@ -272,8 +273,9 @@ final class DisasterDrill {
     }
 
     /** Delivers a restore amid faults. First it goes to each host that is not to get it, which must refuse it. */
-    Optional<GroupReply<Void>> disturbRestore(SimHost host, BackupCalls.Target target, ReplicaImage image) {
-        mayReturnLostHosts();
+    @Override
+    public Optional<GroupReply<Void>> restore(SimHost host, BackupCalls.Target target, ReplicaImage image) {
+        onFencing();
         survivors.stream()
                 .filter(it -> !target.nodeIds().contains((long) it.id))
                 .forEach(it -> restoreAt(it, target, image));

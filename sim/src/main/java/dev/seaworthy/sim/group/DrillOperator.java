@@ -54,18 +54,29 @@ final class DrillOperator implements Operator, AutoCloseable {
 
     private final HostCluster cluster;
     private final World world;
+    private final Disaster disaster;
     private final List<SimHost> hosts;
     private final Path folder = Workspace.createRoot();
 
     /** The groups of which the last recovery has found no data. */
     final List<Long> lost = new ArrayList<>();
 
+    /** What a disaster checks or disturbs when a call arrives. */
+    interface Disaster {
+        ReplicaImage load(long groupId, byte[] backup) throws IOException;
+
+        void onFencing();
+
+        Optional<GroupReply<Void>> restore(SimHost host, BackupCalls.Target target, ReplicaImage image);
+    }
+
     private interface Command {
         void run(HostEndpoints endpoints) throws IOException;
     }
 
     /** @param hosts a view of those that are not lost */
-    DrillOperator(HostCluster cluster, List<SimHost> hosts) {
+    DrillOperator(HostCluster cluster, List<SimHost> hosts, Disaster disaster) {
+        this.disaster = disaster;
         this.cluster = cluster;
         this.hosts = hosts;
         world = cluster.world();
@@ -107,11 +118,9 @@ final class DrillOperator implements Operator, AutoCloseable {
                 endpoints -> restore.run(BackupFiles.verify(backupOf(groupId), this), endpoints, this));
     }
 
-    void recoverGroups(List<Long> nodeIds, List<Long> lostIds) {
+    void recover(Optional<Long> group, List<Long> nodeIds, List<Long> lostIds) {
         lost.clear();
-        run(
-                "recovers the groups",
-                endpoints -> new GroupRecover(this, folder, nodeIds, lostIds).run(Optional.empty(), endpoints));
+        run("recovers the groups", endpoints -> new GroupRecover(this, folder, nodeIds, lostIds).run(group, endpoints));
     }
 
     /** @param writesMax after how many writes the power fails; -1 for never */
@@ -184,6 +193,9 @@ final class DrillOperator implements Operator, AutoCloseable {
     /** See {@link DirectConnection.Host#await}. */
     <T> Optional<T> await(SimHost host, BiConsumer<BackupCalls, Consumer<T>> call) {
         HostProcess process = host.process;
+        if (process == null) {
+            return Optional.empty();
+        }
         List<T> replies = new ArrayList<>();
         process.execute(thread -> call.accept(process.port.core().backups(), replies::add));
         world.runUntil(CALL_TIMEOUTS * world.timeoutNanos(), () -> !replies.isEmpty() || !process.equals(host.process));
@@ -219,17 +231,17 @@ final class DrillOperator implements Operator, AutoCloseable {
 
         @Override
         public ReplicaImage load(long groupId, boolean acceptsDamagedDatabase, InputStream backup) throws IOException {
-            return cluster.drill.load(groupId, backup.readAllBytes());
+            return disaster.load(groupId, backup.readAllBytes());
         }
 
         @Override
         public void onFencing(long groupId) {
-            cluster.drill.mayReturnLostHosts();
+            disaster.onFencing();
         }
 
         @Override
         public Optional<GroupReply<Void>> restore(BackupCalls.Target target, ReplicaImage image) {
-            return cluster.drill.disturbRestore(host, target, image);
+            return disaster.restore(host, target, image);
         }
     }
 

@@ -41,10 +41,14 @@ final class DurableGroup implements AutoCloseable {
     void onCommitted() {
         while (referenceIndex < group.oracles.committedIndex()
                 && !group.oracles.ghost().reported()) {
-            LogEntry entry = group.oracles.committedEntry(++referenceIndex);
-            if (entry.kind() == EntryKind.COMMAND) {
-                reference.apply(entry);
-            }
+            apply(group.oracles.committedEntry(referenceIndex + 1));
+        }
+    }
+
+    void apply(LogEntry entry) {
+        referenceIndex = entry.index();
+        if (entry.kind() == EntryKind.COMMAND) {
+            reference.apply(entry);
         }
     }
 

@@ -19,7 +19,7 @@ final class DurableReplica implements NodeHost {
     private final World world;
     private final SimHost machine;
     private final GroupGhost group;
-    private final DurableNode database;
+    final DurableNode database;
 
     private final Runnable onDeleted;
 

@@ -8,7 +8,6 @@ import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.client.Script;
-import dev.seaworthy.sim.group.GroupHistory.Invocation;
 import dev.seaworthy.sim.group.served.ClientPort;
 import dev.seaworthy.sim.group.served.HostCall;
 import dev.seaworthy.sim.group.served.SimGroupClient;
@@ -34,12 +33,12 @@ final class GroupCaller {
 
     private final World world;
     private final HostCluster cluster;
-    private final GroupGhost group;
     private final Script script;
     private final DrawSequence draws;
     private final SimGroupClient client;
     private final boolean ownsClient;
 
+    private GroupGhost group;
     private long thinkNanos;
     private long endNanos = Long.MAX_VALUE;
     private int callsLeft;
@@ -95,7 +94,9 @@ final class GroupCaller {
             // Like the clients of one group, it skips a command that the old code does not know.
             world.after(0, this::next);
         } else {
-            new Call(group.history.invoke(operation)).submit();
+            group = cluster.groups.get(group.id);
+            group.history.invoke(operation);
+            new Call(operation).submit();
         }
     }
 
@@ -108,19 +109,14 @@ final class GroupCaller {
 
     /** One operation, until it has an answer, its outcome is unknown, or the time is over. */
     private final class Call {
-        private final Invocation invocation;
         private final ClientOperation operation;
         private final List<CallMonitor> attempts = new ArrayList<>();
 
         /** Only a {@code RaftHost} offers local reads that include what the caller has seen. */
         private final long minIndex = group.hasSessions ? 0 : seenIndex;
 
-        Call(Invocation invocation) {
-            this.invocation = invocation;
-            operation = invocation.operation;
-            if (operation.request() == ClientRequest.Kind.READ) {
-                group.oracles.readInvoked(operation.client(), operation.number());
-            }
+        Call(ClientOperation operation) {
+            this.operation = operation;
         }
 
         void submit() {
@@ -149,7 +145,7 @@ final class GroupCaller {
         }
 
         private CallMonitor monitor(int node) {
-            CallMonitor monitor = new CallMonitor(cluster, node, group, invocation, minIndex);
+            CallMonitor monitor = new CallMonitor(cluster, node, cluster.groups.get(group.id), operation, minIndex);
             attempts.add(monitor);
             return monitor;
         }
@@ -193,16 +189,11 @@ final class GroupCaller {
 
         private void onAnswer(byte[] result) {
             Object answer = script.decodeAnswer(operation, result);
-            long index = attempts.stream()
-                    .mapToLong(it -> it.indexOfAnswer(result))
-                    .max()
+            CallMonitor source = attempts.stream()
+                    .reduce((a, b) -> b.indexOfAnswer(result) >= a.indexOfAnswer(result) ? b : a)
                     .orElseThrow();
-            seenIndex = Math.max(seenIndex, index);
-            if (operation.isRead()) {
-                group.history.onReadAnswered(invocation, index, answer);
-            } else {
-                group.history.onCommandAnswered(invocation, answer);
-            }
+            seenIndex = Math.max(seenIndex, source.indexOfAnswer(result));
+            source.group.history.onAnswered(operation, source.indexOfAnswer(result), answer);
         }
 
         private void onNotExecuted() {
@@ -211,7 +202,7 @@ final class GroupCaller {
                 if (world.now() < endNanos && !group.isDeleted()) {
                     submit();
                 } else {
-                    group.history.onFailed(invocation);
+                    group.history.onFailed(operation);
                     end();
                 }
             });

@@ -1,13 +1,16 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StateMachine;
@@ -30,14 +33,18 @@ import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.HostStep;
 import dev.seaworthy.sim.server.oracle.LeadershipOracle;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What an observer of all hosts knows about one group, and the oracles that judge it. For those, each host is a
@@ -48,6 +55,19 @@ final class GroupGhost implements DurableView, ViolationSink {
     private static final int SMALL_TABLE_PERCENT = 30;
 
     final long id;
+
+    /** The same group before its last restore, whose replicas may still run; null if there was none. */
+    final GroupGhost previous;
+
+    /** The lowest id of its replicas. */
+    private final long firstReplicaId;
+
+    /** Informs the oracles of the restored log, when its first replica starts; null at other times. */
+    private IntConsumer inheritance;
+
+    /** By node, the most that its replica has applied in any process. */
+    final long[] appliedIndexes;
+
     final Oracles oracles;
     final boolean hasSessions;
 
@@ -117,17 +137,22 @@ final class GroupGhost implements DurableView, ViolationSink {
     private final TreeMap<Integer, Long> overtakenNanos = new TreeMap<>();
 
     GroupGhost(HostCluster cluster, long id, Configuration founders) {
+        previous = cluster.groups.get(id);
+        firstReplicaId = previous == null ? 0 : founders.voters().get(0).diskId();
         this.cluster = cluster;
         world = cluster.world();
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];
+        appliedIndexes = new long[replicas.length];
         chunks = new long[replicas.length];
         snapshotRequests = new int[replicas.length];
         targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos(), this);
         ApplicationCode code = isCatalog() ? null : code();
         DrawSequence draws = world.draws(RandomStream.DATABASE, id, 0);
-        hasSessions = code != null || draws.percent(30);
+        hasSessions = code != null
+                || draws.percent(30)
+                || cluster.hasStep(HostStep.Kind.LOSE_HOSTS, groupId -> groupId == id);
         limits = code == null && draws.percent(SMALL_TABLE_PERCENT)
                 ? smallSessionTable(draws)
                 : ApplicationLimits.DEFAULT;
@@ -167,7 +192,8 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     private boolean isPublishingStore() {
-        return cluster.subject instanceof StoreSubject && cluster.hasSubscribers(groupId -> groupId == id);
+        return cluster.subject instanceof StoreSubject
+                && cluster.hasStep(HostStep.Kind.SUBSCRIBE, groupId -> groupId == id);
     }
 
     /** A new instance in memory, with the newest code. */
@@ -187,6 +213,30 @@ final class GroupGhost implements DurableView, ViolationSink {
         } else {
             reference.apply(entry, executions);
         }
+    }
+
+    /** This and the earlier ones. */
+    Stream<GroupGhost> generations() {
+        return Stream.iterate(this, Objects::nonNull, it -> it.previous);
+    }
+
+    GroupGhost generationOf(ReplicaId replica) {
+        return replica.member().diskId() >= firstReplicaId ? this : previous.generationOf(replica);
+    }
+
+    /** The group is restored, and its state must be that of this log. */
+    void inherit(List<LogEntry> log) {
+        history.inheritProposals();
+        ApplicationStateMachine machine = new ApplicationStateMachine(newStateMachine(), limits);
+        for (LogEntry entry : log) {
+            if (durable != null) {
+                durable.apply(entry);
+            } else if (entry.kind() == EntryKind.COMMAND) {
+                history.onExecuted(entry, machine.apply(entry.index(), entry.timeNanos(), entry.payload()));
+            }
+        }
+        inheritance =
+                node -> oracles.onInherited(node, log, durable == null ? machine.digest() : ReplicaMonitor.NO_DIGEST);
     }
 
     /** See {@link RemainingTimers}. */
@@ -296,8 +346,13 @@ final class GroupGhost implements DurableView, ViolationSink {
     void onOpening(int node, StoredReplica replica, Restored restored) {
         if (replicas[node] != null && !replicas[node].id.equals(replica.id)) {
             oracles.onWiped(node, replica.id.member());
+            appliedIndexes[node] = 0;
         }
         replicas[node] = replica;
+        if (inheritance != null && restored.start() != null) {
+            inheritance.accept(node);
+            inheritance = null;
+        }
         oracles.onStarted(node, replica.log.withAllPayloads(restored), Capabilities.ALL);
     }
 

@@ -25,7 +25,9 @@ import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -36,8 +38,8 @@ final class GroupHistory {
     private static final int NOT_RECORDED = -1;
 
     /** One operation of a client, over all its attempts. */
-    static final class Invocation {
-        final ClientOperation operation;
+    private static final class Invocation {
+        private final ClientOperation operation;
         private int number = NOT_RECORDED;
         private int arrivals;
 
@@ -52,7 +54,7 @@ final class GroupHistory {
     /** One attempt to get a command into the log. */
     static final class Proposal {
         /** Null if it opens or closes a session. */
-        private final Invocation invocation;
+        private final ClientOperation operation;
 
         /** A leader's log holds this very array, which identifies the entry. */
         private final byte[] bytes;
@@ -64,8 +66,8 @@ final class GroupHistory {
         /** False also if its entry is committed, but its session has rejected it. */
         private boolean tookEffect;
 
-        private Proposal(Invocation invocation, byte[] bytes) {
-            this.invocation = invocation;
+        private Proposal(ClientOperation operation, byte[] bytes) {
+            this.operation = operation;
             this.bytes = bytes;
         }
     }
@@ -89,6 +91,7 @@ final class GroupHistory {
     private final Specification specification;
     private final History.Builder history = History.builder();
     private final List<Invocation> recorded = new ArrayList<>();
+    private final Map<List<Long>, Invocation> invocations = new LinkedHashMap<>();
     private final List<Proposal> proposed = new ArrayList<>();
     private final TreeMap<EntryId, Proposal> appended = new TreeMap<>();
     private final List<Script> scripts = new ArrayList<>();
@@ -102,6 +105,10 @@ final class GroupHistory {
         events = new PublishedEvents(group);
         specification = cluster.subject.specification(group);
         random = new KeyedRandom(world.draws().bits(RandomStream.WORKLOAD, group.id, 0, 0));
+        if (group.previous != null) {
+            clients = group.previous.history.clients;
+            group.previous.history.invocations.values().forEach(it -> register(it.operation));
+        }
     }
 
     /** The number of a new client. */
@@ -114,8 +121,36 @@ final class GroupHistory {
         scripts.add(script);
     }
 
-    Invocation invoke(ClientOperation operation) {
+    /** A restored log may have any earlier command, whatever its client was told. */
+    void inheritProposals() {
+        group.previous
+                .generations()
+                .forEach(old -> old.history.appended.forEach(
+                        (id, it) -> appended.put(id, new Proposal(it.operation, it.bytes))));
+    }
+
+    /** The replicas of any generation may get it. */
+    void invoke(ClientOperation operation) {
+        group.generations().forEach(it -> it.history.register(operation));
+        cluster.emit(
+                group.id,
+                () -> new ClientEvent.OperationBegun(
+                        operation.client(),
+                        operation.number(),
+                        invocations.get(keyOf(operation)).number,
+                        operation.describe()));
+    }
+
+    private static List<Long> keyOf(ClientOperation operation) {
+        return List.of((long) operation.client(), operation.number());
+    }
+
+    private void register(ClientOperation operation) {
         Invocation invocation = new Invocation(operation);
+        invocations.put(keyOf(operation), invocation);
+        if (operation.request() == ClientRequest.Kind.READ) {
+            group.oracles.readInvoked(operation.client(), operation.number());
+        }
         if (operation.isRecorded()) {
             specification.invoked(operation);
         }
@@ -124,16 +159,10 @@ final class GroupHistory {
                     history.invoke(operation.client(), operation.function(), operation.key(), operation.input());
             recorded.add(invocation);
         }
-        cluster.emit(
-                group.id,
-                () -> new ClientEvent.OperationBegun(
-                        operation.client(), operation.number(), invocation.number, operation.describe()));
-        return invocation;
     }
 
-    void onReceived(Invocation invocation, int node) {
-        ClientOperation operation = invocation.operation;
-        int attempt = ++invocation.arrivals;
+    void onReceived(ClientOperation operation, int node) {
+        int attempt = ++invocations.get(keyOf(operation)).arrivals;
         cluster.emit(
                 group.id,
                 () -> new ClientEvent.RequestReceived(
@@ -144,8 +173,8 @@ final class GroupHistory {
                         operation.request() == ClientRequest.Kind.READ));
     }
 
-    Proposal propose(Invocation invocation, byte[] bytes) {
-        Proposal proposal = new Proposal(invocation, bytes);
+    Proposal propose(ClientOperation operation, byte[] bytes) {
+        Proposal proposal = new Proposal(operation, bytes);
         proposed.add(proposal);
         return proposal;
     }
@@ -189,7 +218,8 @@ final class GroupHistory {
     private void onTimer(LogEntry entry, ClientOperation operation) {
         specification.timed(entry.index(), entry.timeNanos());
         if (operation != null) {
-            Invocation invocation = invoke(operation);
+            invoke(operation);
+            Invocation invocation = invocations.get(keyOf(operation));
             invocation.position = 2 * entry.index();
             specification.executed(
                     entry.index(), operation.client(), operation.number(), operation.encode(), new byte[0]);
@@ -211,7 +241,7 @@ final class GroupHistory {
         if (!proposal.tookEffect) {
             return;
         }
-        Invocation invocation = proposal.invocation;
+        Invocation invocation = invocations.get(keyOf(proposal.operation));
         ClientOperation operation = invocation.operation;
         if (invocation.position != Witness.ABSENT) {
             group.report(
@@ -258,18 +288,15 @@ final class GroupHistory {
         }
     }
 
-    void onCommandAnswered(Invocation invocation, Object answer) {
-        specification.answered(invocation.operation, invocation.position / 2, answer);
-        complete(invocation, answer);
-    }
-
-    void onReadAnswered(Invocation invocation, long appliedIndex, Object answer) {
-        invocation.position = 2 * appliedIndex + 1;
-        specification.read(invocation.operation, appliedIndex, answer);
-        complete(invocation, answer);
-    }
-
-    private void complete(Invocation invocation, Object answer) {
+    /** @param appliedIndex what a read reflects */
+    void onAnswered(ClientOperation operation, long appliedIndex, Object answer) {
+        Invocation invocation = invocations.get(keyOf(operation));
+        if (operation.isRead()) {
+            invocation.position = 2 * appliedIndex + 1;
+            specification.read(operation, appliedIndex, answer);
+        } else {
+            specification.answered(operation, invocation.position / 2, answer);
+        }
         emitEnd(invocation, () -> Client.describe(invocation.operation, answer), invocation.position / 2);
         if (invocation.number != NOT_RECORDED) {
             history.ok(invocation.number, invocation.operation.output(answer));
@@ -277,7 +304,8 @@ final class GroupHistory {
     }
 
     /** The operation certainly had no effect. */
-    void onFailed(Invocation invocation) {
+    void onFailed(ClientOperation operation) {
+        Invocation invocation = invocations.get(keyOf(operation));
         emitEnd(invocation, () -> "refused", 0);
         if (invocation.number != NOT_RECORDED) {
             history.fail(invocation.number);

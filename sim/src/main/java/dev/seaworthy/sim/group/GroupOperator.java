@@ -105,6 +105,10 @@ final class GroupOperator {
     void move(long groupId, SimHost via, DrawSequence draws) {
         List<Long> current = reports.hostsOf(groupId, via);
         List<Long> nodeIds = drawHosts(draws, !current.isEmpty() && draws.percent(40) ? current : List.of());
+        move(groupId, via, nodeIds);
+    }
+
+    void move(long groupId, SimHost via, List<Long> nodeIds) {
         submit(new CatalogChange(Verb.MOVE, groupId, nodeIds), via, DEADLINE_TIMEOUTS, outcome -> {});
     }
 

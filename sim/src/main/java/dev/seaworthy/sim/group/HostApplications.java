@@ -40,14 +40,16 @@ final class HostApplications implements GroupApplication.Factory {
 
     @Override
     public void prepare(ReplicaId id, Runnable ready) {
-        GroupGhost group = cluster.groups.get(id.groupId());
-        if (group.durable == null) {
+        if (cluster.groupOf(id).durable == null) {
             ready.run();
         } else {
-            databases
-                    .computeIfAbsent(id, key -> new DurableReplica(world, machine, group, () -> databases.remove(id)))
-                    .prepare(ready);
+            databaseOf(id).prepare(ready);
         }
+    }
+
+    DurableReplica databaseOf(ReplicaId id) {
+        return databases.computeIfAbsent(
+                id, key -> new DurableReplica(world, machine, cluster.groupOf(id), () -> databases.remove(id)));
     }
 
     /** The replicas that have a database. */

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.group.HostProbe;
+import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.event.GroupEvent;
@@ -136,6 +137,10 @@ public final class HostCluster implements Cluster, ServedHosts {
         return host(id);
     }
 
+    GroupGhost groupOf(ReplicaId replica) {
+        return groups.get(replica.groupId()).generationOf(replica);
+    }
+
     SimHost host(long node) {
         return hosts.get((int) node - 1);
     }
@@ -215,6 +220,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         drill.close();
         hosts.forEach(host -> host.applications.close());
         groups.values().stream()
+                .flatMap(GroupGhost::generations)
                 .map(group -> group.durable)
                 .filter(Objects::nonNull)
                 .forEach(DurableGroup::close);
@@ -230,7 +236,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         List<Operation> operations = new ArrayList<>();
         for (GroupGhost group : groups.tailMap(GroupCatalog.GROUP_ID, false).values()) {
             if (world.violation() == null) {
-                group.history.checkLinearizability();
+                group.generations().forEach(it -> it.history.checkLinearizability());
             }
             operations.addAll(group.history.history().operations());
         }
@@ -296,7 +302,9 @@ public final class HostCluster implements Cluster, ServedHosts {
     /** The same for events. */
     long eventBytesMax() {
         DrawSequence budget = world.draws(RandomStream.DATABASE, NO_GROUP, 2);
-        return hasSubscribers(groupId -> true) && budget.percent(50) ? budget.logUniform(100, 3_000) : Long.MAX_VALUE;
+        return hasStep(HostStep.Kind.SUBSCRIBE, groupId -> true) && budget.percent(50)
+                ? budget.logUniform(100, 3_000)
+                : Long.MAX_VALUE;
     }
 
     /** Whether the hosts begin with a previous version of the state machine. */
@@ -304,9 +312,8 @@ public final class HostCluster implements Cluster, ServedHosts {
         return subject.application() != null && subject.application().upgrades();
     }
 
-    boolean hasSubscribers(LongPredicate ofGroup) {
-        return scenario.hosts().steps().stream()
-                .anyMatch(it -> it.kind() == HostStep.Kind.SUBSCRIBE && ofGroup.test(it.groupId()));
+    boolean hasStep(HostStep.Kind kind, LongPredicate ofGroup) {
+        return scenario.hosts().steps().stream().anyMatch(it -> it.kind() == kind && ofGroup.test(it.groupId()));
     }
 
     /**

@@ -53,7 +53,7 @@ import java.util.function.Supplier;
 /** Observes one replica in one process, and informs the oracles of its group. */
 final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     /** The state of a database is compared with its reference instead. */
-    private static final StateDigest NO_DIGEST = new StateDigest(0, 0);
+    static final StateDigest NO_DIGEST = new StateDigest(0, 0);
 
     final ReplicaId id;
     final HostProcess process;
@@ -104,7 +104,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         this.process = process;
         this.id = id;
         node = process.machine.id;
-        group = cluster.groups.get(id.groupId());
+        group = cluster.groupOf(id);
         oracles = group.oracles;
         stored = process.machine.disk.replica(id);
         emitter = world.isTraced() ? new EventEmitter(node) : null;
@@ -413,6 +413,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
         appliedIndex = entry.index();
+        group.appliedIndexes[node] = Math.max(group.appliedIndexes[node], appliedIndex);
         emit(() -> new ProtocolEvent.Applied(node, entry.index()));
         group.onActivity();
         divergences().onApplied(node, entry, startedAsDiverged);

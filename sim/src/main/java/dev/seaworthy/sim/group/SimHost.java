@@ -43,6 +43,9 @@ final class SimHost implements Node {
     /** Whether its processes run the state machine from which the run upgrades. */
     boolean runsPreviousCode;
 
+    /** Keeps it from starting. */
+    boolean isLost;
+
     private final World world;
     private final HostCluster cluster;
 
@@ -139,7 +142,7 @@ final class SimHost implements Node {
     /** Starts a process unless there is one. With an empty disk, it does so when it has been admitted. */
     @Override
     public void start() {
-        if (process != null || !inService) {
+        if (process != null || !inService || isLost) {
             return;
         }
         if (joining != null) {

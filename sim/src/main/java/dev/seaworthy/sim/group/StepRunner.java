@@ -31,6 +31,7 @@ final class StepRunner {
 
     private int clients;
     private boolean flooding;
+    private boolean hasLostHosts;
 
     StepRunner(HostCluster cluster, GroupOperator operator) {
         this.cluster = cluster;
@@ -61,6 +62,16 @@ final class StepRunner {
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ROLLING_RESTART -> RollingRestart.begin(world, new HostProcesses(world, cluster), draws);
             case DISASTER -> cluster.drill.plan(draws);
+            case LOSE_HOSTS -> {
+                if (!hasLostHosts && GroupDisaster.isPossible(cluster, group)) {
+                    hasLostHosts = true;
+                    clients++;
+                    world.runBlocking(() -> {
+                        new GroupDisaster(cluster, group, draws).run(operator, this);
+                        clients--;
+                    });
+                }
+            }
             case ADD_HOST -> operator.addHost();
             case REMOVE_HOST -> operator.removeHost(host);
 
@@ -119,7 +130,7 @@ final class StepRunner {
         }
     }
 
-    private void addClient(GroupGhost group, int calls, long forNanos, long pauseNanos, Runnable done) {
+    void addClient(GroupGhost group, int calls, long forNanos, long pauseNanos, Runnable done) {
         clients++;
         new GroupCaller(cluster, group, group.flooders > 0 ? FLOOD_SHARED_PERCENT : SHARED_PERCENT)
                 .call(calls, forNanos, pauseNanos, () -> {

@@ -149,7 +149,7 @@ final class ApplyOracle {
         return Arrays.equals(tree.entry(committed).payload(), entry.payload());
     }
 
-    private boolean compare(int node, LogEntry entry, byte[] result, long digestHigh, long digestLow) {
+    boolean compare(int node, LogEntry entry, byte[] result, long digestHigh, long digestLow) {
         int index = (int) entry.index();
         reserve(index);
         if (firstAppliedBy[index] == 0) {

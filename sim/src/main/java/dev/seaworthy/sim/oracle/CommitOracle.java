@@ -140,7 +140,7 @@ final class CommitOracle {
         }
         commitIndexes[node] = commitIndex;
         for (long index = before + 1; index <= commitIndex; index++) {
-            commit(node, (int) index);
+            commit(node, (int) index, logs.at(node, index));
         }
     }
 
@@ -153,8 +153,7 @@ final class CommitOracle {
         }
     }
 
-    private void commit(int node, int index) {
-        int entry = logs.at(node, index);
+    void commit(int node, int index, int entry) {
         if (index <= last) {
             if (committed[index] != entry) {
                 ghost.report(

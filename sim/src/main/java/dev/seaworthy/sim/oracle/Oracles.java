@@ -10,9 +10,12 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.oracle.ghost.DurableView;
+import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.List;
 
 /**
  * The entry point to all safety oracles of one run. The simulation reports every event to it, in the order in which
@@ -53,6 +56,17 @@ public final class Oracles {
         if (!ghost.reported()) {
             family.started(node, restored, capabilities);
         }
+    }
+
+    /** A restore has committed these entries, and the only voter is about to start with the state that they give. */
+    public void onInherited(int node, List<LogEntry> log, StateDigest state) {
+        int id = EntryTree.NONE;
+        for (LogEntry entry : log) {
+            id = ghost.tree().add(entry, id);
+            family.commits.commit(node, (int) entry.index(), id);
+        }
+        ghost.tree().configure(id, committedConfiguration());
+        family.applications.compare(node, ghost.tree().entry(id), null, state.high(), state.low());
     }
 
     /** The machine's process has ended. */

@@ -42,6 +42,7 @@ final class QuorumOracle {
         this.commits = commits;
         this.losses = losses;
         this.recoveries = recoveries;
+        decidedIn = ghost.tree().electorate(EntryTree.NONE);
         truncatedFrom = new long[ghost.nodes() + 1];
         committedThen = new long[ghost.nodes() + 1];
     }

@@ -216,12 +216,14 @@ public final class GroupScenarioGenerator {
         } else if (last.percent(RESTART_PERCENT)) {
             restartAll(last.percent(50) ? end() : last.between(0, end()));
         }
-        // The drill has a state machine of its own, so it tells users nothing about theirs.
-        if (last.percent(DISASTER_PERCENT) && (profile.equals(IN_MIXTURE) || profile.equals(Profile.GROUPS.word()))) {
+        boolean runsStore = profile.equals(IN_MIXTURE) || profile.equals(Profile.GROUPS.word());
+        if (last.percent(DISASTER_PERCENT) && runsStore) {
             steps.add(new Planned(0, Kind.DISASTER, 1, 1, 0, 0));
         }
         if (last.percent(SUBSCRIBERS_PERCENT)) {
             subscribe(last);
+        } else if (runsStore && fragileHost == 0 && last.percent(durable ? 70 : 2 * DISASTER_PERCENT)) {
+            steps.add(new Planned(last.between(2 * timeoutNanos, end() - 1), Kind.LOSE_HOSTS, 1, 1, 0, 1));
         }
         for (int host = 1; upgrades && host <= hosts; host++) {
             // Late enough that both versions of the code get commands.

@@ -60,7 +60,10 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         /**
          * A client subscribes to the events of the group. If that runs the store, each of its commands publishes one.
          */
-        SUBSCRIBE;
+        SUBSCRIBE,
+
+        /** Hosts of the group are lost while clients call it. The operator recovers it, or restores a backup. */
+        LOSE_HOSTS;
 
         /** Its name in reports. */
         public String word() {

@@ -73,6 +73,11 @@ public final class EntryTree {
         return id;
     }
 
+    /** A restore puts a configuration in force at an entry that does not hold it. */
+    public void configure(int id, Configuration configuration) {
+        electorates[id] = new QuorumConfiguration(index(id), configuration, roster);
+    }
+
     /** The term of an entry; 0 for {@link #NONE}. */
     public long term(int id) {
         return terms[id];
