@@ -2,16 +2,17 @@ package dev.seaworthy.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.server.repair.BackupFiles;
+import dev.seaworthy.server.repair.CatalogRecover;
 import dev.seaworthy.server.repair.GroupRecover;
 import dev.seaworthy.server.repair.GroupRestore;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.HostEndpoints;
+import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.function.Executable;
 
 /** The operator saves running groups, which then take further writes, and replaces them by that backup. */
 final class GroupRollback implements Trial {
@@ -62,7 +61,10 @@ final class GroupRollback implements Trial {
             BackupFiles.verify(BackupFiles.partOf(backup), operator);
             Directories.rename(BackupFiles.partOf(backup), backup);
             isSaved = true;
-            files.faults().suspend(() -> writeAndMakeMistakes(cluster, backup));
+            files.faults().suspend(() -> {
+                refuseCatalogRecovery(cluster, Layouts.dataOf(files));
+                writeAndMakeMistakes(cluster, backup);
+            });
         }
         operator.results.clear();
         new GroupRestore(null, null, /* replace= */ true, List.of())
@@ -72,6 +74,20 @@ final class GroupRollback implements Trial {
         }
     }
 
+    /** A catalog is not recovered while a majority of the hosts runs, whichever of them the operator calls lost. */
+    private void refuseCatalogRecovery(SweptCluster cluster, Path data) {
+        cluster.host(1).stop();
+        for (boolean confirms : List.of(false, true)) {
+            operator.confirms = confirms;
+            for (List<Long> lost : List.of(List.<Long>of(), List.of(2L), List.of(UNKNOWN_ID))) {
+                CatalogRecover recover = new CatalogRecover(operator, new HostFiles.InDirectory(data), lost);
+                Mistakes.refuseAll(List.of(() -> recover.run(cluster.endpoints())));
+            }
+        }
+        cluster.start(1, data);
+        cluster.settle();
+    }
+
     /** Each of these commands would destroy data, or cannot succeed. */
     private void writeAndMakeMistakes(SweptCluster cluster, Path backup) {
         cluster.write(1);
@@ -79,21 +95,31 @@ final class GroupRollback implements Trial {
         HostEndpoints hosts = cluster.endpoints();
         BackupFiles files = assertDoesNotThrow(() -> BackupFiles.verify(backup, operator));
         GroupRecover recover = new GroupRecover(operator, backup.getParent(), List.of(), List.of());
-        Stream.<Executable>of(
-                        () -> new GroupRestore(null, null, /* replace= */ false, List.of()).run(files, hosts, operator),
-                        () -> new GroupRestore(UNKNOWN_ID, List.of(UNKNOWN_ID), /* replace= */ true, List.of())
-                                .run(files, hosts, operator),
-                        () -> new GroupSave(Optional.of(UNKNOWN_ID), /* allowStale= */ true, operator)
-                                .fromHosts(hosts, backup.resolveSibling("none")),
-                        () -> recover.run(Optional.of(1L), hosts),
-                        () -> recover.run(Optional.of(UNKNOWN_ID), hosts))
-                .forEach(mistake -> assertThrows(StoreException.class, mistake));
+        Path ofCatalog = backup.resolveSibling("catalog");
+        assertDoesNotThrow(() -> new GroupSave(Optional.of(GroupCatalog.GROUP_ID), /* allowStale= */ false, operator)
+                .fromHosts(hosts, ofCatalog));
+        Mistakes.refuseAll(List.of(
+                () -> new GroupRestore(null, null, /* replace= */ true, List.of())
+                        .run(BackupFiles.verify(ofCatalog, operator), hosts, operator),
+                () -> new GroupRestore(null, null, /* replace= */ false, List.of()).run(files, hosts, operator),
+                () -> new GroupRestore(UNKNOWN_ID, List.of(UNKNOWN_ID), /* replace= */ true, List.of())
+                        .run(files, hosts, operator),
+                () -> new GroupSave(Optional.of(UNKNOWN_ID), /* allowStale= */ true, operator)
+                        .fromHosts(hosts, backup.resolveSibling("none")),
+                () -> recover.run(Optional.of(1L), hosts),
+                () -> recover.run(Optional.of(UNKNOWN_ID), hosts)));
         assertEquals(history.written().get(1L) + 2, cluster.write(1));
     }
 
     @Override
     public void check(SimFileSystem files) {
         SweptCluster cluster = start(files);
+        // Without --replace, a repetition cannot know that the groups are those of this backup.
+        Mistakes.refuseAll(List.of(() -> new GroupRestore(null, null, /* replace= */ false, List.of())
+                .run(
+                        BackupFiles.verify(Layouts.homeOf(files).resolve("backup"), operator),
+                        cluster.endpoints(),
+                        operator)));
         history.written()
                 .forEach((groupId, count) -> assertEquals(
                         Optional.of(Values.upTo(SweptCluster.seriesOf(groupId), count)), cluster.valuesOf(groupId)));

@@ -12,8 +12,10 @@ import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.service.repair.StoppedMember;
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -68,12 +70,26 @@ final class MemberRepair implements Trial {
             files.remountReadOnly(data);
             description += ", read-only";
         }
+        checkInspection(data, damage);
         // A service manager has tried to start it, which cuts the log and sets snapshots aside.
         for (int starts = random.nextInt(3); starts > 0; starts--) {
             description += starts(data, isDurable) ? ", started" : ", refused";
         }
         Survivor survivor = new Survivor(isDurable, steps, damage, contentsIn(data));
         return new Trial.Setup(description + ", " + damage, files.synced(), it -> new MemberRepair(survivor, it));
+    }
+
+    /** {@code storage verify} changes nothing, and invents no damage. */
+    private static void checkInspection(Path data, Damage damage) throws IOException {
+        Set<String> before = contentsIn(data);
+        boolean isDamaged;
+        try {
+            isDamaged = Inspector.verify(data).isDamaged();
+        } catch (AmnesiaException e) {
+            isDamaged = true;
+        }
+        assertTrue(!isDamaged || !damage.isNone(), "damage is invented");
+        assertEquals(before, contentsIn(data));
     }
 
     private static boolean starts(Path data, boolean isDurable) {
@@ -89,7 +105,7 @@ final class MemberRepair implements Trial {
         return new Config(Layouts.homeOf(files).resolve("config"));
     }
 
-    private static Set<String> contentsIn(Path folder) throws IOException {
+    static Set<String> contentsIn(Path folder) throws IOException {
         Set<String> contents = new TreeSet<>();
         for (Path file : Layouts.filesIn(folder)) {
             if (Files.size(file) > 0) {

@@ -20,7 +20,7 @@ import java.util.Random;
 /** {@code storage migrate} and {@code storage upgrade}. At any moment, the member can start with its whole log. */
 record Migration(int steps, boolean viaCustomStore) implements Trial {
     /** A user's store. */
-    private static final LogStoreProvider CUSTOM = new LogStoreProvider() {
+    static final LogStoreProvider CUSTOM = new LogStoreProvider() {
         @Override
         public String name() {
             return "custom";

@@ -2,8 +2,10 @@ package dev.seaworthy.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Random;
 import java.util.function.LongConsumer;
 
 /**
@@ -11,7 +13,7 @@ import java.util.function.LongConsumer;
  * does that in every build, at a sample of the calls.
  */
 public final class Sweeps implements LongConsumer {
-    private static final int SETUPS_PER_SEED = 10;
+    private static final int SETUPS_PER_SEED = 25;
 
     @Override
     public void accept(long seed) {
@@ -21,6 +23,7 @@ public final class Sweeps implements LongConsumer {
                 assertTrue(
                         sweep.run(seed, ofHosts ? 100 : 60) > 0 || sweep == Sweep.MEMBER_REPAIR, "no fault has struck");
             }
+            Mistakes.makeAll(new Random(Digest.mix(seed)));
             for (long other = seed * SETUPS_PER_SEED; other < (seed + 1) * SETUPS_PER_SEED; other++) {
                 Sweep.MEMBER_REPAIR.run(other, Sweep.UNDISTURBED);
                 Sweep.HOST_REPAIR.run(other, Sweep.UNDISTURBED);

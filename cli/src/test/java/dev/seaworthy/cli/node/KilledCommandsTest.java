@@ -6,17 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
-import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.MemberData;
@@ -24,15 +21,12 @@ import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.directory.RuntimeMarker;
-import dev.seaworthy.storage.group.StoppedHost;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,47 +89,6 @@ class KilledCommandsTest {
             }
             assertTrue(requireWhole(node) != OLD_CLUSTER);
             assertEquals(1, keysIn(node.resolve("data-before-recovery")));
-        });
-    }
-
-    @Test
-    void recoveryOfACatalogLeavesTheOldOrTheNewOne() throws Exception {
-        Member self = new Member(1, 11);
-        Files.createDirectory(node);
-        RaftHost.format(data, OLD_CLUSTER, self, Configuration.ofVoters(List.of(self, new Member(2, 12))));
-        String[] recover = {
-            "recover",
-            "--force-new-cluster",
-            "--group=0",
-            "--lost=2",
-            "--data=" + data,
-            "--endpoints=" + Nodes.freeAddresses(1).get(0),
-            "--confirm=" + RecoverCommand.CONFIRMATION
-        };
-        Supplier<List<Member>> hosts = () -> HostDirectory.read(
-                data,
-                files -> StoppedHost.of(files, self).position(0).configuration().voters());
-
-        afterEachKill(recover, () -> {
-            Shell.run("storage", "verify", data.toString()).expect(0);
-            if (hosts.get().size() > 1) {
-                Shell.run(recover).expect(0);
-            }
-            assertEquals(List.of(self), hosts.get());
-            Shell.run("storage", "verify", data.toString()).expect(0);
-        });
-    }
-
-    @Test
-    void migrateLeavesTheWholeLogAndCanBeRepeated() throws Exception {
-        createClusterWithOneKey();
-        String[] migrate = {"storage", "migrate", data.toString(), "--to", "leveldb"};
-
-        afterEachKill(migrate, () -> {
-            assertEquals(OLD_CLUSTER, requireWhole(node));
-            Shell.run(migrate).expect(0);
-            assertEquals(OLD_CLUSTER, requireWhole(node));
-            assertEquals(LogStoreKind.LEVELDB, DataDirectory.logStoreOf(data));
         });
     }
 

@@ -186,6 +186,10 @@ final class DisasterDrill implements DrillOperator.Disaster {
             lose(lost);
         }
         if (survivors.contains(oldHost)) {
+            survivors.stream()
+                    .filter(it -> it.isUp() && !it.equals(oldHost))
+                    .limit(1)
+                    .forEach(this::restoreBeforeUpgrade);
             SimHost upgraded = oldHost;
             oldHost = null;
             failPower(upgraded);
@@ -193,6 +197,15 @@ final class DisasterDrill implements DrillOperator.Disaster {
         world.runFor(RETRY_TIMEOUTS * world.timeoutNanos());
         lagging.start();
         world.runFor(RETRY_TIMEOUTS * world.timeoutNanos());
+    }
+
+    private void restoreBeforeUpgrade(SimHost host) {
+        BackupCalls.Target target =
+                new BackupCalls.Target(groupIds.size() + 1L, idsOf(List.of(host)), 0, idsOf(lostHosts()));
+        if (restoreAt(host, target, oracle.load(backups.get(1L), List.of())).orElse(null)
+                instanceof GroupReply.Failed<Void> refusal) {
+            operator.onWarning(refusal.message());
+        }
     }
 
     /** Gives the leader of the first group a long end of its log that no other replica gets, and crashes it. */

@@ -1,0 +1,106 @@
+package dev.seaworthy.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.formation.FormationState;
+import dev.seaworthy.service.application.UserMachine;
+import dev.seaworthy.service.repair.MemberRecovery;
+import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.Inspector;
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.directory.FormationDirectory;
+import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.RuntimeMarker;
+import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.sweep.fs.SimFileSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * Commands that an operator gives for the wrong directory, or at the wrong time. Each is refused, and loses nothing.
+ */
+final class Mistakes {
+    private Mistakes() {}
+
+    static void makeAll(Random random) throws IOException {
+        SimFileSystem files = Layouts.newMachine();
+        Path data = Layouts.dataOf(files);
+        boolean isDurable = random.nextBoolean();
+        SweptMember.build(data, isDurable, random);
+        int steps;
+        try (SweptMember running = new SweptMember(data, isDurable)) {
+            steps = running.steps();
+            refuseAll(commandsOn(data));
+            refuseAll(List.of(() -> new SweptMember(data, isDurable)));
+        }
+        Set<String> before = MemberRepair.contentsIn(data);
+        StoreIdentity other = new StoreIdentity(8, new Member(2, 20));
+        refuseAll(List.of(
+                () -> DataDirectory.open(data, other),
+                () -> DataDirectory.init(data, SweptMember.IDENTITY, SweptMember.ALONE),
+                () -> DataDirectory.init(data.resolveSibling("new"), other, SweptMember.ALONE),
+                () -> FormationDirectory.open(data),
+                () -> HostDirectory.open(data, SweptMember.IDENTITY),
+                () -> RuntimeMarker.require(data, RuntimeMarker.NODE),
+                () -> recover(data, SweptMember.machine(isDurable), Long.MAX_VALUE)));
+        assertEquals(before, MemberRepair.contentsIn(data));
+        assertEquals(steps, SweptMember.stepsIn(data, isDurable));
+        onOtherFolders(Layouts.homeOf(files));
+    }
+
+    private static void onOtherFolders(Path home) throws IOException {
+        Files.createDirectory(home.resolve("empty"));
+        Files.writeString(Files.createDirectory(home.resolve("documents")).resolve("letter"), "text");
+        Files.writeString(home.resolve("file"), "text");
+        SweptCluster.format(home.resolve("host"), 1, 1);
+        try (FormationDirectory forming = FormationDirectory.open(home.resolve("forming"))) {
+            forming.write(new FormationState(10, Optional.empty()));
+        }
+        for (String name : List.of("newer", "custom", "unused")) {
+            DataDirectory.init(home.resolve(name), SweptMember.IDENTITY, SweptMember.ALONE);
+        }
+        Path identity = home.resolve("newer").resolve(Layout.IDENTITY);
+        Files.write(
+                identity,
+                IdentityFile.withChecksum(
+                        Files.readString(identity).replaceFirst("\\d+", "99").replaceFirst(".*\n\\z", "")));
+        LogMigration.migrate(home.resolve("custom"), Migration.CUSTOM);
+        Set<String> before = MemberRepair.contentsIn(home);
+        for (String name : List.of("missing", "empty", "documents", "file", "host", "forming", "newer", "custom")) {
+            refuseAll(commandsOn(home.resolve(name)));
+        }
+        refuseAll(List.of(() -> recover(home.resolve("unused"), SweptMember.machine(false), 0)));
+        assertTrue(MemberRepair.contentsIn(home).containsAll(before));
+    }
+
+    private static List<Executable> commandsOn(Path data) {
+        return List.of(
+                () -> DataDirectory.open(data, SweptMember.IDENTITY),
+                () -> Inspector.verify(data),
+                () -> LogMigration.migrate(data, LogStoreKind.SEGMENTS),
+                () -> recover(data, SweptMember.machine(false), 0));
+    }
+
+    private static void recover(Path data, UserMachine machine, long revisionBump) throws IOException {
+        new MemberRecovery(data, machine, revisionBump, () -> 5, new ObedientOperator()).run(Optional.empty());
+    }
+
+    static void refuseAll(List<Executable> mistakes) {
+        for (int i = 0; i < mistakes.size(); i++) {
+            assertThrows(StoreException.class, mistakes.get(i), "mistake " + i);
+        }
+    }
+}
