@@ -1,7 +1,11 @@
 package dev.seaworthy.sweep;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.FileOwner;
 import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.sweep.fs.Ownership;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +17,23 @@ import java.util.stream.Stream;
 
 /** The ways in which operators put a data directory on disks. */
 final class Layouts {
+    private static final Ownership.Account ACCOUNT = new Ownership.Account("node");
+
     private Layouts() {}
+
+    /** The commands run as root, and the node under an account of its own. */
+    static void giveToNode(Path data) throws IOException {
+        for (Path child : Folders.list(data)) {
+            new FileOwner(ACCOUNT, ACCOUNT).give(child.toRealPath());
+        }
+        new FileOwner(ACCOUNT, ACCOUNT).give(data.toRealPath());
+    }
+
+    static void checkOwnedByNode(Path data) throws IOException {
+        for (Path file : filesIn(data)) {
+            assertEquals(ACCOUNT, FileOwner.of(file).user(), file.toString());
+        }
+    }
 
     /** The data directory, on a disk that nothing else uses. */
     static Path dataOf(SimFileSystem files) {

@@ -2,14 +2,17 @@ package dev.seaworthy.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.Promise;
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.directory.FormationDirectory;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.sweep.fs.SimFileSystem;
@@ -77,6 +80,17 @@ final class MemberLife implements Trial {
             formation.write(PROMISED);
             hasPromised = true;
             formation.complete(init);
+        }
+    }
+
+    /** An interrupted first start is not taken for a member that has lost its data. */
+    @Override
+    public void checkInterrupted(SimFileSystem files) {
+        Path data = Layouts.dataOf(files);
+        if (Files.notExists(data.resolve(Layout.IDENTITY))) {
+            assertFalse(
+                    assertThrows(StoreException.class, () -> DataDirectory.identityOf(data))
+                            instanceof AmnesiaException);
         }
     }
 

@@ -75,6 +75,7 @@ final class MemberRepair implements Trial {
         for (int starts = random.nextInt(3); starts > 0; starts--) {
             description += starts(data, isDurable) ? ", started" : ", refused";
         }
+        Layouts.giveToNode(data);
         Survivor survivor = new Survivor(isDurable, steps, damage, contentsIn(data));
         return new Trial.Setup(description + ", " + damage, files.synced(), it -> new MemberRepair(survivor, it));
     }
@@ -190,6 +191,9 @@ final class MemberRepair implements Trial {
             return;
         }
         Path data = files.getPath(result);
+        if (data.equals(Layouts.dataOf(files))) {
+            Layouts.checkOwnedByNode(data);
+        }
         checkServed(data);
         if (hasConfig) {
             assertEquals(

@@ -1,5 +1,6 @@
 package dev.seaworthy.sweep;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,6 +38,7 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
         String description = SweptMember.build(Layouts.dataOf(files), false, random) + Layouts.vary(files, random);
         Migration trial =
                 new Migration(SweptMember.stepsIn(Layouts.dataOf(files.restart()), false), random.nextInt(3) == 0);
+        Layouts.giveToNode(Layouts.dataOf(files));
         return new Trial.Setup(description, files.synced(), unused -> trial);
     }
 
@@ -50,6 +52,7 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
         }
         LogMigration.migrate(data, CUSTOM, LogStoreKind.LEVELDB);
         assertTrue(LogMigration.upgradeFormat(data));
+        files.faults().suspend(() -> assertDoesNotThrow(() -> Layouts.checkOwnedByNode(data)));
     }
 
     @Override
@@ -63,6 +66,7 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
 
     @Override
     public void check(SimFileSystem files) throws IOException {
+        assertFalse(LogMigration.upgradeFormat(Layouts.dataOf(files)));
         assertFalse(DataDirectory.hasUnpackedLog(Layouts.dataOf(files)));
         checkInterrupted(files);
     }

@@ -4,8 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.formation.FormationState;
+import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.storage.DataDirectory;
@@ -59,6 +65,24 @@ final class Mistakes {
         assertEquals(before, MemberRepair.contentsIn(data));
         assertEquals(steps, SweptMember.stepsIn(data, isDurable));
         onOtherFolders(Layouts.homeOf(files));
+        onOldNode(data.resolveSibling("old"), random);
+    }
+
+    /** Up to release 0.3.0, a {@code RaftNode} did not mark its directory. A server must still leave it alone. */
+    private static void onOldNode(Path data, Random random) {
+        DataDirectory.init(data, SweptMember.IDENTITY, SweptMember.ALONE);
+        byte[] content = new byte[random.nextInt(50)];
+        try (DataDirectory node = DataDirectory.open(data, SweptMember.IDENTITY)) {
+            List<LogEntry> entries = List.of(
+                    new LogEntry(1, 1, EntryKind.NOOP, new byte[0]), new LogEntry(2, 1, EntryKind.COMMAND, content));
+            node.log().write(new StorageBatch(1, new HardState(1, null, 0, false), 0, null, entries));
+            if (random.nextBoolean()) {
+                SnapshotMeta unused =
+                        node.snapshots().save(new EntryId(1, 2), 0, 0, SweptMember.ALONE, out -> out.write(content));
+            }
+        }
+        refuseAll(List.of(() -> new SweptMember(data, false), () -> recover(data, SweptMember.machine(false), 0)));
+        RuntimeMarker.require(data, RuntimeMarker.NODE);
     }
 
     private static void onOtherFolders(Path home) throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -53,11 +54,7 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
             setGroup(view);
         }
         if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
-            List<Path> children;
-            try (Stream<Path> all = Files.list(root)) {
-                children = all.filter(it -> !it.endsWith(Layout.LOST_AND_FOUND)).toList();
-            }
-            for (Path child : children) {
+            for (Path child : childrenOf(root)) {
                 give(child);
             }
         }
@@ -74,13 +71,28 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
         return user != null && user.getName().equals("root");
     }
 
-    /** Like {@link #give}, without the directory itself. Root needs nothing. */
+    /** Like {@link #giveFollowingLink} for everything in a directory. Root needs nothing. */
     public void giveContentOf(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(it -> !isRoot() && !it.endsWith(Layout.LOST_AND_FOUND))
-                    .toList()) {
-                give(file);
-            }
+        for (Path file : isRoot() ? List.<Path>of() : childrenOf(directory)) {
+            giveFollowingLink(file);
+        }
+    }
+
+    /**
+     * Like {@link #give}, also for a link to a folder on another disk. The account may have made the link, so it must
+     * own that folder already.
+     */
+    public void giveFollowingLink(Path path) throws IOException {
+        if (!Files.isSymbolicLink(path)) {
+            give(path);
+        } else if (!isRoot() && Files.isDirectory(path) && Objects.equals(of(path).user, user)) {
+            give(path.toRealPath());
+        }
+    }
+
+    private static List<Path> childrenOf(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.filter(it -> !it.endsWith(Layout.LOST_AND_FOUND)).toList();
         }
     }
 

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -211,13 +210,8 @@ public final class LogMigration {
         made.addAll(folders(data));
         Stream.of(Slot.values()).forEach(slot -> made.add(data.resolve(slot.fileName())));
         for (Path path : made) {
-            if (Files.isSymbolicLink(path)) {
-                // A log on another disk. The account may have made the link, so it must own the folder already.
-                if (Files.isDirectory(path) && Objects.equals(FileOwner.of(path).user(), owner.user())) {
-                    owner.giveContentOf(path);
-                }
-            } else if (Files.exists(path)) {
-                owner.give(path);
+            if (Files.exists(path)) {
+                owner.giveFollowingLink(path);
             }
         }
     }

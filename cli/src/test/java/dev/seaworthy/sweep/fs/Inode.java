@@ -26,6 +26,7 @@ final class Inode {
     final TreeMap<String, Integer> names = new TreeMap<>();
 
     final TreeMap<String, Integer> durableNames = new TreeMap<>();
+    Ownership.Account owner = Ownership.ROOT;
     String linkTarget;
     int size;
 
@@ -43,6 +44,7 @@ final class Inode {
         copy.names.putAll(names);
         copy.durableNames.putAll(durableNames);
         copy.linkTarget = linkTarget;
+        copy.owner = owner;
         copy.size = size;
         copy.pages = new TreeMap<>(pages);
         copy.durablePages = durablePages;

@@ -227,7 +227,12 @@ final class SimLevelDb {
         List<Pair> sorted = List.copyOf(content);
         if (!sorted.isEmpty()) {
             byte[] table = LevelDbFormat.table(sorted, PAIRS_PER_BLOCK);
-            appendAndSync(create(nameOf(number, "sst")), table);
+            try {
+                appendAndSync(create(nameOf(number, "sst")), table);
+            } catch (IOException e) {
+                info("Level-0 table #" + number + ": 0 bytes IO error: " + e.getMessage());
+                throw e;
+            }
             tables.put(
                     number,
                     new Table(
@@ -252,7 +257,7 @@ final class SimLevelDb {
             tables.keySet().removeAll(merged);
             deleteObsolete(file -> false);
         } catch (IOException e) {
-            info("Compaction error: " + e.getMessage());
+            info((compacts ? "Compaction error: " : "Waiting after background compaction error: ") + e.getMessage());
         }
     }
 

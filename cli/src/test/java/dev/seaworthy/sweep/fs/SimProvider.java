@@ -23,6 +23,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -184,6 +185,9 @@ final class SimProvider extends FileSystemProvider {
             throws IOException {
         int number = numberOf(path, options.length == 0);
         Inode found = disk.inode(number);
+        if (type.equals(PosixFileAttributes.class)) {
+            return type.cast(new Ownership(found).readAttributes());
+        }
         return Partial.implement(
                 type,
                 new Attributes(
@@ -237,7 +241,11 @@ final class SimProvider extends FileSystemProvider {
 
     @Override
     public <V extends FileAttributeView> V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
-        return null;
+        try {
+            return Partial.implement(type, new Ownership(inodeOf(path)));
+        } catch (IOException e) {
+            throw new AssertionError("the attributes of a missing file are used", e);
+        }
     }
 
     @Override
