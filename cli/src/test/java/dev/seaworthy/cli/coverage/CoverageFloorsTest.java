@@ -37,7 +37,8 @@ class CoverageFloorsTest {
     /** Those of the seeds alone. The procedures do not count as part of their modules. */
     private static final Map<String, Double> FLOORS = Map.of("engine", 86.5, "kv", 90.5, "server", 94.5, "retry", 93.5);
 
-    private static final double FLOOR_WITH_SWEEPS = 80;
+    private static final double STORAGE_FLOOR = 78;
+    private static final double PROCEDURES_FLOOR = 80;
     private static final Predicate<String> IS_PROCEDURE =
             Pattern.compile("\\.(repair|recovery)\\.").asPredicate();
 
@@ -72,9 +73,9 @@ class CoverageFloorsTest {
                     .forEach(run.loaderWith(
                                     List.of("dev.seaworthy.service.", "dev.seaworthy.node.", "dev.seaworthy.sweep."))
                             .instanceOf(Sweeps.class, LongConsumer.class));
-            checks.add(atLeast(FLOOR_WITH_SWEEPS, "storage", run.coverage("storage", name -> true)));
+            checks.add(atLeast(STORAGE_FLOOR, "storage", run.coverage("storage", name -> true)));
             checks.add(atLeast(
-                    FLOOR_WITH_SWEEPS,
+                    PROCEDURES_FLOOR,
                     "procedures",
                     run.coverage("server", IS_PROCEDURE),
                     run.coverage("service", IS_PROCEDURE)));

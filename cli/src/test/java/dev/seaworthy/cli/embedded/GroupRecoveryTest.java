@@ -212,6 +212,17 @@ class GroupRecoveryTest {
     }
 
     @Test
+    void startDeletesAPartialUpload() throws Exception {
+        start("own", 1, false);
+        cluster.stop(1);
+        Path part = Files.createFile(cluster.directory(1).resolve("upload.part"));
+
+        cluster.builder(1).start().close();
+
+        assertTrue(Files.notExists(part));
+    }
+
+    @Test
     void hostDoesNotFormAClusterOverAFolderOfRestoredFiles() throws Exception {
         start("own", 1, false);
         Path restored = Files.createDirectories(home.resolve("new/restored"));

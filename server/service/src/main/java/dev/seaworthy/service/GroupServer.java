@@ -139,6 +139,7 @@ public final class GroupServer implements AutoCloseable {
             resources.add(listeners::shutdownNow);
             calls = newCalls(wanted, identity.clusterId(), metrics);
             HostBackups backups = new HostBackups(wanted.directory, space);
+            backups.deletePartialUpload();
             restorer = new GroupRestorer(calls, backups, space, wanted.inMemory, databases);
             listen(wanted, tls, backups);
             client = connect(wanted, tls);

@@ -64,6 +64,7 @@ final class GroupDisaster implements DrillOperator.Disaster {
         Scenario scenario = cluster.world().scenario();
         return group != null
                 && cluster.subject instanceof StoreSubject
+                && scenario.voters() > 2
                 && scenario.hosts().fragileHost() == 0
                 && scenario.faults().stream().noneMatch(it -> it.kind() == FaultKind.DIVERGE)
                 && !cluster.hasStep(HostStep.Kind.REMOVE_HOST, any -> true)

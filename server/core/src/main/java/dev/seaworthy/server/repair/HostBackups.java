@@ -127,7 +127,7 @@ public final class HostBackups {
         Path kept = uploadOf(target.groupId());
         boolean wasInterrupted = Files.exists(kept);
         ReplicaImage image;
-        try (UploadCopy upload = new UploadCopy(backup, data.resolve("upload.part"), space)) {
+        try (UploadCopy upload = new UploadCopy(backup, partialUpload(), space)) {
             image = loader.load(target.replacedVersion() == 0 ? backup : upload);
             upload.keepAs(kept);
         } catch (RefusalException e) {
@@ -142,6 +142,15 @@ public final class HostBackups {
             }
         }
         return reply;
+    }
+
+    /** Frees the space of an upload that an earlier process did not complete. */
+    public void deletePartialUpload() throws IOException {
+        Files.deleteIfExists(partialUpload());
+    }
+
+    private Path partialUpload() {
+        return data.resolve("upload.part");
     }
 
     private Path uploadOf(long groupId) {
