@@ -108,13 +108,14 @@ public final class Oracles {
     }
 
     /**
-     * Whether nothing depends on the machine's votes and entries: the members have never changed, and all others hold
-     * its whole log, and are in the term of a leader.
+     * Whether nothing depends on the machine's votes and entries: it has lost none, the members have never changed, and
+     * all others hold its whole log, and are in the term of a leader.
      */
     public boolean toleratesRollback(int node) {
         long last = ghost.logs().last(node);
         long term = ghost.hardState(node).term();
         return leader() != 0
+                && !isRecovering(node)
                 && family.elections.term(leader()) == term
                 && ghost.electorate(leader()).index() <= 1
                 && last <= committedIndex()
