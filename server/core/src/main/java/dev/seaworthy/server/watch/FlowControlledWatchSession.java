@@ -168,7 +168,11 @@ final class FlowControlledWatchSession {
     /** Takes one turn: sends until nothing is left, the credit is used up, or other streams are due. */
     void serve() {
         for (int batches = 0; stream.hasCredit(); batches++) {
-            budget.release(this);
+            if (budget.release(this)) {
+                // Otherwise this stream would take the budget again, for as long as it is behind.
+                scheduleTurn.accept(this);
+                break;
+            }
             // Read even if the events never end: the next request may cancel their watch.
             if (readPending) {
                 readPending = false;

@@ -32,14 +32,19 @@ final class LargeResponseBudget {
         bytes += responseBytes;
     }
 
-    /** Called when a stream has credit, which shows that its responses have left. */
-    void release(FlowControlledWatchSession session) {
+    /**
+     * Called when a stream has credit, which shows that its responses have left. Returns whether that has given a turn
+     * to waiting streams.
+     */
+    boolean release(FlowControlledWatchSession session) {
         Long released = unread.remove(session);
+        boolean wakes = released != null && !waiting.isEmpty();
         if (released != null) {
             bytes -= released;
             waiting.forEach(scheduleTurn);
             waiting.clear();
         }
+        return wakes;
     }
 
     /** Called when a stream has ended. */
