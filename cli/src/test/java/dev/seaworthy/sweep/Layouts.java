@@ -58,8 +58,11 @@ final class Layouts {
         List<Path> folders = Stream.concat(
                         Stream.of(data), Folders.list(data).stream().filter(Files::isDirectory))
                 .toList();
-        Path folder = folders.get(random.nextInt(folders.size()));
-        int how = random.nextInt(4);
+        return move(files, folders.get(random.nextInt(folders.size())), random.nextInt(4));
+    }
+
+    /** @param how 0 for a link, 1 for a mount point, and more for no change */
+    static String move(SimFileSystem files, Path folder, int how) throws IOException {
         if (how > 1) {
             return "";
         }

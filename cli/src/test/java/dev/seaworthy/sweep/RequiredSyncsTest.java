@@ -1,7 +1,7 @@
 package dev.seaworthy.sweep;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.seaworthy.sweep.fs.Faults;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class RequiredSyncsTest {
                             ? line
                             : site.method() + (isMissed(site) ? "" : ": line " + site.line() + " is not missed"));
         }
-        assertEquals(listed, found);
+        assertIterableEquals(listed, found);
     }
 
     private void findSyncs(Sweep sweep, long seed) throws IOException {

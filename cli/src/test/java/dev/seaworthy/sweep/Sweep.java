@@ -18,7 +18,8 @@ enum Sweep {
     MIGRATION(Migration::setUp, EnumSet.allOf(Faults.Kind.class)),
     MEMBER_REPAIR(MemberRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
     HOST_REPAIR(HostRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
-    GROUP_RESTORE(GroupRollback::setUp, EnumSet.allOf(Faults.Kind.class));
+    GROUP_RESTORE(GroupRollback::setUp, EnumSet.allOf(Faults.Kind.class)),
+    LOG_REBUILD(LogRebuild::setUp, EnumSet.allOf(Faults.Kind.class));
 
     /** A stride that runs no fault. */
     static final int UNDISTURBED = 0;
