@@ -65,7 +65,7 @@ class ReportDrawingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"144-, relay", "371-, entries"})
+    @CsvSource({"144-, relay", "478-, entries"})
     void recordedRunsOfMembersAndHostsAreDrawn(String recording, String kind) throws Exception {
         assertTrue(drawnKinds(Reports.clean(Reports.recorded(recording))).contains(kind));
     }
