@@ -49,18 +49,20 @@ class DamagedSurvivorTest {
             String failure = cluster.run("recover --group 7 --accept-damage", home)
                     .expect(2)
                     .err();
-            assertTrue(failure.contains("on host 1") && failure.contains(".recovering --replace"), failure);
+            Path sound = home.resolve("group-7-host-2-before-recovery");
+            assertTrue(failure.contains("on host 1") && failure.contains(sound + " --replace"), failure);
+            Shell.run("snapshot", "verify", sound.toString()).expect(0);
             failsCheckpoints = false;
             String warning = cluster.run("recover --group 7 --accept-damage", home)
                     .expect(0)
                     .err();
-            assertTrue(warning.contains("group-7-host-1-before-recovery"), warning);
-            assertEquals(1, cluster.read(7));
+            assertTrue(warning.contains(sound.toString()), warning);
+            assertEquals(2, cluster.read(7));
 
             cluster.awaitPlaced(7);
-            cluster.run("snapshot restore ~/group-7-host-1-before-recovery --replace --hosts 1,2 --lost 3", home)
+            cluster.run("snapshot restore ~/group-7-host-2-before-recovery --replace --hosts 1,2 --lost 3", home)
                     .expect(0);
-            assertEquals(2, cluster.read(7));
+            assertEquals(1, cluster.read(7));
         }
     }
 
