@@ -254,7 +254,7 @@ class MemberCommandTest {
         Shell.Outcome again = Shell.run(
                         "recover", "--force-new-cluster", "--config", config, "--confirm", RecoverCommand.CONFIRMATION)
                 .expect(ExitCode.BAD_INPUT);
-        assertTrue(again.err().contains("move it away first"), again::err);
+        assertTrue(again.err().contains("data-before-recovery away, and try again"), again::err);
 
         // As if it had been interrupted before its last step, or before the one before that.
         String after = Files.readString(Path.of(config));
