@@ -159,13 +159,15 @@ class DisasterDrillTest {
         for (int node : NODES) {
             startHost(node);
         }
-        run("group create 7 --hosts 1,3 --endpoints " + endpoints).expect(0);
         run("group create 8 --hosts 1,2,3 --endpoints " + endpoints).expect(0);
+        // A restored group needs its database. Of a new one, the backup would have the whole log instead.
+        runInSmallHeap("snapshot save empty --group 8 --timeout 2m --endpoints " + endpoints);
+        runInSmallHeap("snapshot restore empty --group 7 --hosts 1 --timeout 2m --endpoints " + endpoints);
         assertEquals(List.of("1", "1"), addToBothGroups());
         kill(1);
         lose(3);
         try (RandomAccessFile file =
-                new RandomAccessFile(data(1).resolve("state/7-1/current/large").toFile(), "rw")) {
+                new RandomAccessFile(data(1).resolve("state/7-2/current/large").toFile(), "rw")) {
             file.setLength(LARGE_BYTES);
         }
         // The counter's checkpoints leave that file out, so it is read from the stopped host.
@@ -174,7 +176,7 @@ class DisasterDrillTest {
         run("group list --endpoints " + addresses.get(0)).expect(0);
         runInSmallHeap("snapshot restore backup --replace --hosts 1 --lost 3 --timeout 2m --endpoints " + endpoints);
         assertEquals(List.of("2", "2"), addToBothGroups());
-        assertEquals(LARGE_BYTES, Files.size(data(1).resolve("state/7-3/current/large")));
+        assertEquals(LARGE_BYTES, Files.size(data(1).resolve("state/7-4/current/large")));
     }
 
     private void runInSmallHeap(String line) throws Exception {

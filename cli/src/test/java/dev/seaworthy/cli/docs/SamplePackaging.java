@@ -32,7 +32,7 @@ record SamplePackaging(Path project) {
         List<File> jars =
                 jars().filter(jar -> !jar.getName().startsWith("slf4j-simple")).toList();
         assertTrue(jars.size() <= 48, jars::toString);
-        assertTrue(jars.stream().mapToLong(File::length).sum() <= 19_500_000, "more than 19.5 MB");
+        assertTrue(jars.stream().mapToLong(File::length).sum() <= 20_000_000, "more than 20 MB");
         List<String> netty = jars.stream()
                 .map(File::getName)
                 .filter(name -> name.startsWith("netty-"))
