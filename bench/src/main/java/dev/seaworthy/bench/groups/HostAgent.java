@@ -39,6 +39,11 @@ public final class HostAgent {
 
     /** Serves commands, and ends the process. */
     public static void serve(GroupEngine engine) throws Exception {
+        // The engine's threads would keep the process alive, and the benchmark waiting.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace(System.err);
+            Runtime.getRuntime().halt(1);
+        });
         HostAgent agent = new HostAgent(engine);
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {

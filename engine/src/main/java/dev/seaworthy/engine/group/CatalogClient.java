@@ -75,7 +75,11 @@ final class CatalogClient {
         }
         long leaderId = host.groups.get(GroupCatalog.GROUP_ID).leaderId();
         if (leaderId != 0 && batch == null && !waiting.isEmpty()) {
-            beginBatch();
+            if (host.creations.admitsMore() || !(waiting.peek().command() instanceof CatalogCommand.Create)) {
+                beginBatch();
+            } else {
+                progressNanos = host.now;
+            }
         }
         if (leaderId != 0 && batch != null && (leaderId != sentToId || host.now >= repeatNanos)) {
             sendTo(leaderId);

@@ -189,6 +189,7 @@ public final class GroupHost {
             host.ports.observer().onDiskChanged(reportedDisk);
         }
         host.fences.tick(catalog, client);
+        host.creations.tick();
         mover.tick();
         balancer.tick();
         removal.tick();

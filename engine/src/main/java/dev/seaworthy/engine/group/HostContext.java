@@ -15,6 +15,7 @@ final class HostContext {
     final Peers peers;
     final RecoveryFences fences;
     final SnapshotThrottle throttle;
+    final CreationThrottle creations = new CreationThrottle(this);
     final FairShare requestMemory;
 
     /** The time of the current or last run. */

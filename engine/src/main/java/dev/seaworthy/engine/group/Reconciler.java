@@ -96,6 +96,7 @@ final class Reconciler {
         } else if (isMissing) {
             Group group = new Group(host, new ReplicaId(groupId, assigned.member()), host.ports.applications());
             host.groups.add(group);
+            host.creations.onCreated(group);
             host.ports
                     .storage()
                     .create(

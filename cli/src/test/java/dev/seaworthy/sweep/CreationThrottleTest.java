@@ -1,0 +1,49 @@
+package dev.seaworthy.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.catalog.CatalogBatch;
+import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.sweep.fs.SimFileSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class CreationThrottleTest {
+    private static final int GROUPS = 900;
+
+    @Test
+    void groupsAreCreatedNoFasterThanTheyGoQuiet() throws IOException {
+        SimFileSystem files = Layouts.newMachine();
+        SweptCluster cluster = new SweptCluster(/* isDurable= */ false, files.faults());
+        for (long node = 1; node <= 2; node++) {
+            Path data = Layouts.homeOf(files).resolve("host-" + node);
+            SweptCluster.format(data, node, 2);
+            cluster.start(node, data);
+        }
+        cluster.settle();
+        GroupHost host = cluster.host(1).host;
+        List<GroupOutcome> outcomes = new ArrayList<>();
+        cluster.host(1)
+                .execute(() -> LongStream.rangeClosed(1, GROUPS)
+                        .forEach(id -> host.createGroup(id, List.of(1L, 2L), outcomes::add)));
+
+        assertTrue(cluster.await(() -> outcomes.size() == GROUPS));
+
+        assertEquals(Set.of(new GroupOutcome.Done()), Set.copyOf(outcomes));
+        long leaderless = LongStream.rangeClosed(1, GROUPS)
+                .mapToObj(id -> host.status(id).replica())
+                .filter(it -> it == null || it.leaderId() == 0)
+                .count();
+        assertTrue(leaderless <= 2 * CatalogBatch.COMMANDS_MAX, leaderless + " groups hold their elections at once");
+        cluster.stop();
+    }
+}
