@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.etcd.ReplicaDetails;
 import dev.seaworthy.service.grpc.ReplicaMessages;
+import dev.seaworthy.storage.remedy.Remedy;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -211,15 +213,15 @@ final class QuorumAssessment {
     private String recovery(ReplicaReport survivor) {
         boolean replacesAll = group.orElse(GroupOption.CATALOG) != GroupOption.CATALOG;
         List<ReplicaReport> replaced = replacesAll ? reports : List.of(survivor);
-        String damage = replaced.stream().anyMatch(it -> it.details().getRecovering()) ? " --accept-damage" : "";
-        if (replacesAll) {
-            return "run 'seaworthy recover --force-new-cluster --group " + group.getAsLong() + damage
-                    + "' with all running hosts in --endpoints";
-        }
-        return "stop " + nodeName(survivor.node()) + ", the best survivor that has answered (its log ends in term "
-                + survivor.details().getLastTerm() + " at index "
-                + survivor.details().getLastIndex() + "), and run 'seaworthy recover --force-new-cluster"
-                + (group.isEmpty() ? "" : " --group 0 --data DIR --lost HOSTS") + damage + "' there";
+        boolean isDamaged = replaced.stream().anyMatch(it -> it.details().getRecovering());
+        EntryId last =
+                new EntryId(survivor.details().getLastTerm(), survivor.details().getLastIndex());
+        Remedy remedy = replacesAll
+                ? new Remedy.RecoverGroup(group.getAsLong(), isDamaged)
+                : new Remedy.StopAndRecover(survivor.node(), group.isPresent(), last, isDamaged);
+        // It continues a sentence, in the quotes that scripts know from earlier releases.
+        return Character.toLowerCase(remedy.text().charAt(0))
+                + remedy.text().substring(1).replace('`', '\'');
     }
 
     void print(PrintWriter out) {

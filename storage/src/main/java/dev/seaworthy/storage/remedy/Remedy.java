@@ -1,6 +1,8 @@
 package dev.seaworthy.storage.remedy;
 
+import dev.seaworthy.engine.core.EntryId;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +53,7 @@ public sealed interface Remedy {
     record RecoverMember(Path data) implements Remedy {
         @Override
         public List<List<String>> commands() {
-            return List.of(List.of("recover", "--force-new-cluster", "--data", data.toString(), Accept.DAMAGE.option));
+            return List.of(recover(true, "--data", data.toString()));
         }
 
         @Override
@@ -79,13 +81,44 @@ public sealed interface Remedy {
     record RecoverGroups() implements Remedy {
         @Override
         public List<List<String>> commands() {
-            return List.of(List.of("recover", "--force-new-cluster", "--all-groups", Accept.DAMAGE.option));
+            return List.of(recover(true, "--all-groups"));
         }
 
         @Override
         public String text() {
             return "Start this host. If a group then has no quorum, run "
                     + quoted(commands().get(0));
+        }
+    }
+
+    /** Replace the replicas of a group by the best survivor, while the hosts run. */
+    record RecoverGroup(long groupId, boolean isDamaged) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(recover(isDamaged, "--group", Long.toString(groupId)));
+        }
+
+        @Override
+        public String text() {
+            return "Run " + quoted(commands().get(0)) + " with all running hosts in --endpoints";
+        }
+    }
+
+    /** Recover a cluster, or the catalog of hosts, from a survivor that still runs and whose log ends at that entry. */
+    record StopAndRecover(long nodeId, boolean isHost, EntryId last, boolean isDamaged) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(
+                    isHost
+                            ? recover(isDamaged, "--group", "0", "--data", "DIR", "--lost", "HOSTS")
+                            : recover(isDamaged));
+        }
+
+        @Override
+        public String text() {
+            return "Stop " + (isHost ? "host " : "member ") + nodeId + ", the best survivor that has answered"
+                    + " (its log ends in term " + last.term() + " at index " + last.index() + "), and run "
+                    + quoted(commands().get(0)) + " there";
         }
     }
 
@@ -121,6 +154,15 @@ public sealed interface Remedy {
             return "Correct that and retry, or give up that replica's data with "
                     + quoted(commands().get(0));
         }
+    }
+
+    private static List<String> recover(boolean acceptsDamage, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("recover", "--force-new-cluster"));
+        arguments.addAll(List.of(options));
+        if (acceptsDamage) {
+            arguments.add(Accept.DAMAGE.option);
+        }
+        return arguments;
     }
 
     private static String joined(List<Long> ids) {
