@@ -120,9 +120,7 @@ final class GroupRollback implements Trial {
                         BackupFiles.verify(Layouts.homeOf(files).resolve("backup"), operator),
                         cluster.endpoints(),
                         operator)));
-        history.written()
-                .forEach((groupId, count) -> assertEquals(
-                        Optional.of(Values.upTo(SweptCluster.seriesOf(groupId), count)), cluster.valuesOf(groupId)));
+        cluster.checkServes(history.written());
         cluster.stop();
     }
 }

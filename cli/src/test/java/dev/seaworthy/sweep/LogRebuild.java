@@ -1,6 +1,5 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seaworthy.storage.directory.HostLogRebuild;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -41,8 +39,7 @@ record LogRebuild(Map<Long, Integer> written) implements Trial {
     public void check(SimFileSystem files) throws IOException {
         SweptCluster cluster = start(files);
         cluster.settle();
-        written.forEach((groupId, count) -> assertEquals(
-                Optional.of(Values.upTo(SweptCluster.seriesOf(groupId), count)), cluster.valuesOf(groupId)));
+        cluster.checkServes(written);
         cluster.stop();
         assertFalse(
                 SetAside.copiesOf(HostLogRebuild.logOf(Layouts.dataOf(files))).isEmpty(), "no old log is kept");

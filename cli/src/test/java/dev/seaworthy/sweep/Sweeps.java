@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Random;
 import java.util.function.LongConsumer;
 
@@ -13,6 +14,10 @@ import java.util.function.LongConsumer;
  * does that in every build, at a sample of the calls.
  */
 public final class Sweeps implements LongConsumer {
+    /** What a class loader with other production code must define, beside the simulator. */
+    public static final List<String> PACKAGES =
+            List.of("dev.seaworthy.service.", "dev.seaworthy.node.", "dev.seaworthy.sweep.");
+
     private static final int SETUPS_PER_SEED = 25;
 
     @Override

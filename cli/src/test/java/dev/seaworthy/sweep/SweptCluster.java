@@ -23,6 +23,7 @@ import dev.seaworthy.sweep.fs.Faults;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -141,6 +142,12 @@ final class SweptCluster {
         return leaderOf(groupId)
                 .map(it -> new String(
                         assertDoesNotThrow(() -> it.machines.get(groupId).query(null)), ISO_8859_1));
+    }
+
+    /** Each group serves exactly so many values of its series. */
+    void checkServes(Map<Long, Integer> counts) {
+        counts.forEach((groupId, count) ->
+                assertEquals(Optional.of(Values.upTo(seriesOf(groupId), count)), valuesOf(groupId)));
     }
 
     /** Commits the next value of a group's series, and returns its number. */

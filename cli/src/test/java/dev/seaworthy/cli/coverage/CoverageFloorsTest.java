@@ -70,9 +70,7 @@ class CoverageFloorsTest {
             }
             LongStream.rangeClosed(1, SWEEP_SEEDS)
                     .parallel()
-                    .forEach(run.loaderWith(
-                                    List.of("dev.seaworthy.service.", "dev.seaworthy.node.", "dev.seaworthy.sweep."))
-                            .instanceOf(Sweeps.class, LongConsumer.class));
+                    .forEach(run.loaderWith(Sweeps.PACKAGES).instanceOf(Sweeps.class, LongConsumer.class));
             checks.add(atLeast(STORAGE_FLOOR, "storage", run.coverage("storage", name -> true)));
             checks.add(atLeast(
                     PROCEDURES_FLOOR,
