@@ -34,7 +34,6 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.schedule;
     exports dev.seaworthy.sim.server;
     exports dev.seaworthy.sim.server.client;
-    exports dev.seaworthy.sim.server.drill;
     exports dev.seaworthy.sim.server.oracle;
     exports dev.seaworthy.sim.service;
     exports dev.seaworthy.sim.shrink;

@@ -30,7 +30,6 @@ public final class ScenarioRun {
     private static final long EVENTS_OF_HOSTS_MAX = 3_000_000;
 
     private final World world;
-    private final Cluster cluster;
     private final RunSink listener;
     private final StepSink steps;
     private long events;
@@ -57,9 +56,10 @@ public final class ScenarioRun {
         if (!(subject instanceof StoreSubject)) {
             world.probes().declareCallbacks(Callback.of(subject.application()));
         }
-        cluster = scenario.hosts() == null
-                ? new MemberCluster(world, subject, backingStores)
-                : new HostCluster(world, subject);
+        world.setCluster(
+                scenario.hosts() == null
+                        ? new MemberCluster(world, subject, backingStores)
+                        : new HostCluster(world, subject));
     }
 
     /**
@@ -103,17 +103,17 @@ public final class ScenarioRun {
      */
     public RunResult run() {
         try {
-            cluster.start();
-            while ((!cluster.isFinished() || world.awaitsChecks()) && world.violation() == null) {
+            cluster().start();
+            while ((!cluster().isFinished() || world.awaitsChecks()) && world.violation() == null) {
                 step();
             }
             if (world.violation() == null) {
-                cluster.fireRemainingTimers();
+                cluster().fireRemainingTimers();
             }
         } finally {
-            cluster.close();
+            cluster().close();
         }
-        Cluster.Counts counts = cluster.finish(listener == null ? null : listener::onHistoryChecked);
+        Cluster.Counts counts = cluster().finish(listener == null ? null : listener::onHistoryChecked);
         RunResult result = new RunResult(
                 world.scenario().seed(),
                 world.hash().hex(),
@@ -138,7 +138,7 @@ public final class ScenarioRun {
         }
         events++;
         if (event.kind().isAtNode()) {
-            cluster.afterEvent(event.target());
+            cluster().afterEvent(event.target());
         }
         if (steps != null) {
             steps.onStep(
@@ -161,7 +161,7 @@ public final class ScenarioRun {
      * @param reached receives a digest of each abstract state of the protocol that members enter
      */
     public RunResult runReaching(LongConsumer reached) {
-        if (cluster instanceof MemberCluster members) {
+        if (cluster() instanceof MemberCluster members) {
             members.reportStates(reached);
         }
         return run();
@@ -169,11 +169,11 @@ public final class ScenarioRun {
 
     /** See {@link Cluster#history}; available even after a run that ended with an exception. */
     public History history() {
-        return cluster.history();
+        return cluster().history();
     }
 
     /** The cluster, for inspection after the run. */
     public Cluster cluster() {
-        return cluster;
+        return world.cluster();
     }
 }

@@ -266,7 +266,7 @@ public final class SimDisk {
     }
 
     /** Whether a fault has ever flipped a bit. */
-    boolean hasFlippedBits() {
+    public boolean hasFlippedBits() {
         return flipped;
     }
 

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A copy of a directory tree in memory. Names are relative, and those of directories end with a slash. Immutable. */
-final class FileImage {
-    static final FileImage EMPTY = new FileImage(new TreeMap<>());
+public final class FileImage {
+    public static final FileImage EMPTY = new FileImage(new TreeMap<>());
 
     private static final int READ_ATTEMPTS_MAX = 10;
 
@@ -29,7 +29,7 @@ final class FileImage {
     }
 
     /** Reads a directory. Tries again if a background thread of the database deletes a file meanwhile. */
-    static FileImage read(Path directory) {
+    public static FileImage read(Path directory) {
         for (int attempt = 1; ; attempt++) {
             try {
                 TreeMap<String, byte[]> files = new TreeMap<>();
@@ -78,7 +78,7 @@ final class FileImage {
     }
 
     /** Replaces a directory by this image. */
-    void writeTo(Path directory) {
+    public void writeTo(Path directory) {
         delete(directory);
         try {
             Files.createDirectories(directory);

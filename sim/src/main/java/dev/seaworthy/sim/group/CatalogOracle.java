@@ -10,6 +10,7 @@ import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.group.served.CatalogChange;
 import dev.seaworthy.sim.group.served.CatalogChange.Verb;
 import dev.seaworthy.sim.narration.EventEmitter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,8 @@ final class CatalogOracle implements CatalogChange.Monitor {
             return change + " of g" + change.groupId() + " through n" + viaNodeId;
         }
     }
+
+    private record Fence(long nodeId, long groupId, long version) {}
 
     private static final class Tally {
         private int notRefused;
@@ -62,6 +65,7 @@ final class CatalogOracle implements CatalogChange.Monitor {
     private final TreeSet<Long> deleted = new TreeSet<>();
     private final TreeMap<Member, CatalogBatch> lastBatches = new TreeMap<>();
     private final Map<Request, Tally> tallies = new LinkedHashMap<>();
+    private final List<Fence> fences = new ArrayList<>();
     private long version;
 
     CatalogOracle(HostCluster cluster) {
@@ -81,6 +85,11 @@ final class CatalogOracle implements CatalogChange.Monitor {
             }
             check(request, tally);
         };
+    }
+
+    /** The operator asks a host to fence this version of a group. */
+    void onFencing(long nodeId, long groupId, long fencedVersion) {
+        fences.add(new Fence(nodeId, groupId, fencedVersion));
     }
 
     SortedSet<Long> deleted() {
@@ -180,7 +189,9 @@ final class CatalogOracle implements CatalogChange.Monitor {
         List<Member> removed = current.target().stream()
                 .filter(it -> !move.hosts().contains(it))
                 .toList();
-        if (added.isEmpty() && removed.isEmpty()) {
+        if (added.isEmpty()
+                && removed.isEmpty()
+                && fences.contains(new Fence(viaNodeId, move.groupId(), move.expectedVersion()))) {
             // A host lifts the fence of a recovery, which answers no request.
             return;
         } else if (added.size() + removed.size() != 1) {

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.server.group.BackupCalls;
@@ -235,7 +236,8 @@ final class DrillOperator implements Operator, AutoCloseable {
         }
 
         @Override
-        public void onFencing(long groupId) {
+        public void onFencing(long groupId, RecoveryFence fence) {
+            cluster.catalog.onFencing(host.id, groupId, fence.version());
             disaster.onFencing();
         }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.kernel;
 
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /**
  * The scheduled events of a run, in order of virtual time; events of the same instant happen in the order in which they
@@ -27,6 +28,10 @@ public final class EventQueue<E> {
                     "cannot schedule an event at " + atNanos + " ns: it is " + nowNanos + " ns already");
         }
         heap.add(new Scheduled<>(atNanos, scheduled++, event));
+    }
+
+    public void cancel(Predicate<E> events) {
+        heap.removeIf(it -> events.test(it.event()));
     }
 
     /** Advances the time to the next event, which must exist, and returns that. */

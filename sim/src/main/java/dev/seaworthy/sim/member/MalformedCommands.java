@@ -41,13 +41,17 @@ final class MalformedCommands {
 
     /** A command is applied for the first time. Returns whether it is one of the malformed ones. */
     boolean onCommitted(byte[] command) {
-        if (malformed.contains(ByteBuffer.wrap(command))) {
+        if (contains(command)) {
             return true;
         }
         if (cluster.served() == null || command[0] != APPLICATION) {
             committed.add(command);
         }
         return false;
+    }
+
+    boolean contains(byte[] command) {
+        return malformed.contains(ByteBuffer.wrap(command));
     }
 
     /** Proposes a few at the leader, if there is one. */

@@ -15,7 +15,6 @@ import dev.seaworthy.engine.durable.DurableProbe;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.client.HistoryRecorder;
@@ -30,21 +29,24 @@ import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.oracle.ghost.DurableView;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
-import dev.seaworthy.sim.server.drill.MemberDrill;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 
 /**
@@ -58,6 +60,7 @@ public final class MemberCluster implements Cluster {
     private final Scenario scenario;
     private final Subject subject;
     private final BackingStoreFactory backingStores;
+    private final Configuration founders;
     private final Oracles oracles;
     private final HistoryRecorder history;
     private final Proposals proposals;
@@ -76,11 +79,33 @@ public final class MemberCluster implements Cluster {
     /** Null unless requested. */
     private ProtocolStates states;
 
+    /** The one that is about to strike, or that has led to this cluster; null for none. A run has at most one. */
+    private MemberDisaster disaster;
+
     private long frames;
     private boolean settled;
 
     /** Formats the disks. */
     public MemberCluster(World world, Subject subject, BackingStoreFactory backingStores) {
+        this(world, subject, backingStores, world.initialConfiguration(), MemberName::first);
+    }
+
+    /** Creates the cluster that follows a lost one. */
+    MemberCluster(MemberCluster lost, MemberDisaster cause) {
+        this(lost.world, lost.subject, lost.backingStores, cause.founders(), cause::newMember);
+        disaster = cause;
+        frames = lost.frames;
+        nodes.forEach(node -> node.continueAfter(lost.node(node.id())));
+        served.clients().continueAfter(lost.served.clients());
+    }
+
+    private MemberCluster(
+            World world,
+            Subject subject,
+            BackingStoreFactory backingStores,
+            Configuration founders,
+            IntFunction<Member> members) {
+        this.founders = founders;
         this.world = world;
         this.subject = subject;
         this.backingStores = backingStores;
@@ -93,7 +118,7 @@ public final class MemberCluster implements Cluster {
             world.probes().declare(DurableProbe.class);
         }
         proposals = new Proposals(scenario.sessions() == null);
-        oracles = new Oracles(new Disks(), world.initialConfiguration(), world.timeoutNanos(), world);
+        oracles = new Oracles(new Disks(), founders, world.timeoutNanos(), world);
         history = new HistoryRecorder(subject.specification(world), world.draws(), Budget.SMALL, world);
         malformedCommands = new MalformedCommands(this);
         service = new ServiceModel(world, processes());
@@ -105,8 +130,8 @@ public final class MemberCluster implements Cluster {
         served = server == null ? null : new ServedCluster(this, server);
         application = code == null ? null : new ApplicationDriver(this, code);
         for (int id = 1; id <= scenario.nodes(); id++) {
-            nodes.add(new SimNode(id, this));
-            node(id).format(id <= scenario.voters() ? world.initialConfiguration() : Configuration.NONE);
+            nodes.add(new SimNode(members.apply(id), this));
+            node(id).format(founders.contains(node(id).member()) ? founders : Configuration.NONE);
         }
         clients = new ClientDriver(this).clients();
         liveness = new LivenessOracle(
@@ -160,10 +185,25 @@ public final class MemberCluster implements Cluster {
         } else {
             served.clients().start();
         }
-        world.checkAfter(scenario.healNanos(), this::checkSettled);
+        world.checkAfter(scenario.healNanos() - world.now(), this::checkSettled);
         progress.checkUntilHeal();
         status.checkRecovering();
         checkPeriodically();
+    }
+
+    void beginDisaster(MembershipAction action) {
+        if (served != null && disaster == null) {
+            disaster = new MemberDisaster(this, action);
+            disaster.attempt();
+        }
+    }
+
+    Optional<MemberDisaster> disaster() {
+        return Optional.ofNullable(disaster);
+    }
+
+    Configuration founders() {
+        return founders;
     }
 
     private void checkPeriodically() {
@@ -262,10 +302,7 @@ public final class MemberCluster implements Cluster {
             }
         }
         if (settled && served != null && oracles.leader() != 0) {
-            CompositeStateMachine state = served.server(oracles.leader()).machine();
-            served.oracles().settled(state);
-            MemberDrill.runIfDrawn(
-                    served, state, node(oracles.leader()).replica().lastApplied());
+            served.oracles().settled(served.server(oracles.leader()).machine());
         }
         HistoryVerdict judgement = history.checkHistory();
         if (judgement.verdict() == Verdict.UNKNOWN) {

@@ -96,7 +96,7 @@ final class NodeMonitor implements ReplicaObserver {
                 ? new SnapshotScheduleOracle(replica, node.id(), this::snapshotRequestsMax, world)
                 : null;
         if (InitialMembersDigest.differ(
-                InitialMembersDigest.of(restored), InitialMembersDigest.of(world.initialConfiguration()))) {
+                InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders()))) {
             // The transport would refuse all connections of this member.
             world.report(
                     "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");

@@ -2,9 +2,13 @@ package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
+import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.sim.disk.BackingStore;
 import dev.seaworthy.sim.disk.InjectedErrorException;
 import dev.seaworthy.sim.disk.SimBlobs;
@@ -20,6 +24,7 @@ import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
@@ -29,10 +34,15 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.log.PackedStore;
 import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.repair.EntryRun;
+import dev.seaworthy.storage.repair.IntactCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -161,6 +171,33 @@ final class NodeStorage {
         verifyNewestSnapshot();
         archive.keepSnapshotOf(restored);
         return restored;
+    }
+
+    /** Opens the data as {@code recover} does. */
+    IntactCopy readOffline(Optional<Path> database) {
+        Restored restored = open();
+        Optional<SnapshotMeta> snapshot = Optional.ofNullable(restored.start()).map(LogStart::snapshot);
+        return new IntactCopy(
+                snapshot.map(it -> () -> archive.open(it)),
+                new EntryRun(
+                        snapshot.map(SnapshotMeta::last).orElse(EntryId.ZERO),
+                        Inspector.summarize(restored).last(),
+                        first -> store.read(first, first)),
+                database,
+                Optional.empty(),
+                Configuration.NONE,
+                Optional.empty(),
+                /* diverged= */ false);
+    }
+
+    /** Makes the first snapshot and batch of a formatted disk durable. */
+    void writeOffline(Function<SnapshotArchive, StorageBatch> content) {
+        open();
+        store.write(content.apply(archive));
+        machine.volume().completeSyncs();
+        onProcessEnded();
+        machine.endProcess();
+        disk.files().writeTable();
     }
 
     /** Production does this while it opens the log. */

@@ -55,10 +55,10 @@ final class OperatorDriver implements OperatorWorld {
     void start() {
         for (int i = 0; i < actions.size(); i++) {
             MembershipAction action = actions.get(i);
-            if (action.trigger() == null) {
-                schedule(action.atNanos(), i, 0);
-            } else {
+            if (action.trigger() != null) {
                 triggers.add(action.trigger(), i);
+            } else if (action.atNanos() >= world.now()) {
+                schedule(action.atNanos(), i, 0);
             }
         }
     }
@@ -82,6 +82,8 @@ final class OperatorDriver implements OperatorWorld {
             operator.begin(world.now(), action, node);
         } else if (action.kind() == ActionKind.ROLLING_RESTART) {
             RollingRestart.begin(world, cluster.processes(), world.draws(RandomStream.OPERATOR, action.id(), 0));
+        } else if (action.kind() == ActionKind.RESTORE || action.kind() == ActionKind.RECOVER) {
+            cluster.beginDisaster(action);
         } else if (cluster.served() != null && world.now() < world.scenario().healNanos()) {
             cluster.served().clients().perform(action, node);
         }

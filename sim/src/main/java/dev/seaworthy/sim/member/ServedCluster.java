@@ -9,6 +9,7 @@ import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.sim.durable.NodeHost;
@@ -59,7 +60,7 @@ final class ServedCluster implements Environment {
         this.spec = spec;
 
         oracles = new ServerOracles(this);
-        oracles.configured(0, world.initialConfiguration());
+        oracles.configured(0, cluster.founders());
         clients = new ServedClients(this);
         databases = spec.hasDurableApplication() ? new ServedDatabases(this, cluster.oracles()::committedEntry) : null;
     }
@@ -67,6 +68,11 @@ final class ServedCluster implements Environment {
     @Override
     public ServedDatabases databases() {
         return databases;
+    }
+
+    @Override
+    public void onBackup(MaintenanceRequest.Captured backup) {
+        cluster.disaster().ifPresent(it -> it.onBackup(backup));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.scenario.ApplicationSpec;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.MachineSpec;
@@ -41,7 +42,6 @@ final class SimNode implements Node {
     private final FileLossInjector files;
 
     private int incarnation;
-    private int disks;
     private Member member;
     private int capabilities;
 
@@ -53,14 +53,14 @@ final class SimNode implements Node {
 
     private long configurationIndex;
 
-    SimNode(int id, MemberCluster cluster) {
-        this.id = id;
+    SimNode(Member member, MemberCluster cluster) {
+        this.member = member;
+        id = (int) member.nodeId();
         this.cluster = cluster;
         world = cluster.world();
         MachineSpec spec = world.scenario().machines().get(id - 1);
         machine = world.machine(id);
         capabilities = spec.capabilities();
-        member = MemberName.first(id);
         monitor = new NodeMonitor(this, cluster);
         storage = new NodeStorage(this, cluster);
         damage = new DiskCorruptionInjector(this, cluster);
@@ -150,6 +150,13 @@ final class SimNode implements Node {
     /** Whether the disk has lost entries that the replica has not recovered yet. */
     boolean isRecovering() {
         return damage.isUnjudged() || storage.durable().hardState().recovering();
+    }
+
+    /** The machine had another disk in a cluster that is lost, and gets the newest release. */
+    void continueAfter(SimNode lost) {
+        world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member)));
+        incarnation = lost.incarnation + ApplicationSpec.NEWEST_VERSION;
+        upgrade();
     }
 
     /** Initializes the empty disk. */
@@ -297,8 +304,7 @@ final class SimNode implements Node {
      * @param end the last use of the old disk, run after the oracles have learned that it is lost
      */
     void replaceDisk(Runnable end) {
-        disks++;
-        Member fresh = new Member(id, id * MemberName.DISKS_PER_NODE + disks);
+        Member fresh = new Member(id, member.diskId() + 1);
         world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(fresh)));
         cluster.oracles().onWiped(id, fresh);
         end.run();

@@ -32,6 +32,7 @@ import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.UserQuery;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -76,6 +77,12 @@ public final class KvReference {
     /** Reads below this revision are refused. */
     public long compactedRevision() {
         return compacted;
+    }
+
+    /** Skips so many revisions, and compacts the history if there are any. */
+    public void bumpRevision(long amount) {
+        maps.addAll(Collections.nCopies((int) amount, maps.get((int) revision())));
+        compacted = amount == 0 ? compacted : revision();
     }
 
     /** Executes a command at cluster time 0 and returns the reply. */

@@ -25,7 +25,11 @@ public enum ActionKind {
     /** Sends a server a request that conflicts with the operation that has triggered the action. */
     INTERFERE,
     /** Sends the servers requests that exceed a limit, or break a rule about members. */
-    EXCEED_LIMITS;
+    EXCEED_LIMITS,
+    /** Takes a backup through the servers. Then the cluster is lost, and restored from it. */
+    RESTORE,
+    /** A cluster with servers is lost except for the disk of one member, which becomes a new cluster. */
+    RECOVER;
 
     /**
      * Whether it is a request to the leader's replica. These are carried out one after the other. The others name no

@@ -52,7 +52,8 @@ final class Dice {
         SERVED_MAINTENANCE(55),
         LOST_FILES(56),
         COINCIDENCES(57),
-        SLOW_LEADER(58);
+        SLOW_LEADER(58),
+        DISASTER(59);
 
         private final int code;
 

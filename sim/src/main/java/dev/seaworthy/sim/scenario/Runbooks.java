@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Capabilities;
 final class Runbooks {
     private static final int RESTART_PERCENT = 12;
     private static final int REPLACEMENT_PERCENT = 40;
+    private static final int DISASTER_PERCENT = 18;
     private static final int LOW_SPACE_PERCENT = 12;
 
     private Runbooks() {}
@@ -17,6 +18,17 @@ final class Runbooks {
             plan.addAction(dice.between(1, plan.healNanos() / 2), ActionKind.ROLLING_RESTART, Manner.PATIENT);
         }
         return plan.actions().size() > before;
+    }
+
+    /** For a run with servers. Afterwards the operator adds voters to the new cluster. */
+    static void addDisaster(Dice dice, FaultPlan plan) {
+        if (dice.chance(DISASTER_PERCENT)) {
+            long atNanos = dice.between(plan.healNanos() / 4, 2 * plan.healNanos() / 3);
+            plan.addAction(atNanos, dice.oneOf(ActionKind.RESTORE, ActionKind.RECOVER), Manner.PATIENT);
+            for (int left = dice.between(0, 2); left > 0; left--) {
+                plan.addAction(dice.between(atNanos, plan.healNanos()), ActionKind.PROMOTE, Manner.PATIENT);
+            }
+        }
     }
 
     /** For a degraded run with servers. Full disks take the place of its faults and actions. */

@@ -213,6 +213,9 @@ public final class ScenarioGenerator {
         }
         Coincidences.aimAtCalls(
                 randomFor(Dice.Part.COINCIDENCES), plan, profile != Profile.DEGRADED && profile != Profile.SLOW);
+        if (profile != Profile.DEGRADED) {
+            Runbooks.addDisaster(randomFor(Dice.Part.DISASTER), plan);
+        }
         return scenario.served(workload, server, entryBytesMax, name, plan);
     }
 

@@ -29,7 +29,8 @@ final class DurableCounter implements DurableStateMachine {
     private int commits;
 
     /** @param counter has applied nothing */
-    DurableCounter(InMemoryStateMachine counter, Path directory, BooleanSupplier failsCheckpoint) throws IOException {
+    private DurableCounter(InMemoryStateMachine counter, Path directory, BooleanSupplier failsCheckpoint)
+            throws IOException {
         this.counter = counter;
         this.failsCheckpoint = failsCheckpoint;
         file = directory.resolve(FILE);
@@ -40,6 +41,14 @@ final class DurableCounter implements DurableStateMachine {
                 records.put(in.readInt(), Encodable.readBytes(in));
             }
         }
+    }
+
+    static DurableCounter open(Environment world, int version, Path directory, BooleanSupplier failsCheckpoint)
+            throws IOException {
+        return new DurableCounter(
+                new PublishingCounter(new CounterMachine(), world, version, /* reports= */ false),
+                directory,
+                failsCheckpoint);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.kernel.KeyedRandom;
@@ -93,4 +94,7 @@ public interface Environment extends ClusterFacts {
 
     /** Runs a job of a database now, or when the fault that holds it has ended. */
     void unlessDatabaseHangs(int node, Runnable job);
+
+    /** A server has answered a call with a backup, whose files last until this returns. */
+    void onBackup(MaintenanceRequest.Captured backup);
 }

@@ -48,19 +48,27 @@ public final class ServedDatabases {
     }
 
     /** The files on a machine's current disk. */
-    StateDirectory filesOf(int node) {
+    public StateDirectory filesOf(int node) {
+        return filesIn(node + "-" + world.member(node).diskId());
+    }
+
+    StateDirectory filesIn(String disk) {
         root = root == null ? Workspace.createRoot() : root;
-        Path disk = root.resolve(node + "-" + world.member(node).diskId());
-        return new StateDirectory(disk.resolve(StateDirectory.NAME), path -> {});
+        return new StateDirectory(root.resolve(disk).resolve(StateDirectory.NAME), path -> {});
     }
 
     /** Whether a database has the count, timers, events and version that follow from its last command. */
     boolean isCorrect(Database database) {
         while (reachedIndex < database.lastCommand()) {
-            execute(committed.apply(++reachedIndex));
+            execute(committed.apply(reachedIndex + 1));
         }
         byte[] count = ((DurableCounter) database.machine()).query(new byte[0]);
         return Arrays.equals(states.get(database.lastCommand()), stateOf(database.application(), count));
+    }
+
+    /** The last command that any database has had. */
+    public long lastCommand() {
+        return reachedIndex;
     }
 
     /** The count after the last committed command that any database has had. */
@@ -68,12 +76,15 @@ public final class ServedDatabases {
         return ByteBuffer.wrap(counter.query(new byte[0])).getLong();
     }
 
-    private void execute(LogEntry entry) {
+    /** Returns the result of the application; null for another entry. */
+    byte[] execute(LogEntry entry) {
+        reachedIndex = entry.index();
         if (entry.kind() == EntryKind.COMMAND && CompositeStateMachine.APPLICATION.matches(entry.payload())) {
             byte[] command = CompositeStateMachine.APPLICATION.remove(entry.payload());
             results.put(entry.index(), reference.apply(entry.index(), entry.timeNanos(), command));
             states.put(entry.index(), stateOf(reference, counter.query(new byte[0])));
         }
+        return results.get(entry.index());
     }
 
     private static byte[] stateOf(ApplicationStateMachine application, byte[] count) {

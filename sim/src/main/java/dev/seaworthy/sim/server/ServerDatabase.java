@@ -56,10 +56,7 @@ final class ServerDatabase implements DurableObserver {
     }
 
     private DurableCounter open(Path directory) throws Exception {
-        return new DurableCounter(
-                new PublishingCounter(new CounterMachine(), world, version, /* reports= */ false),
-                directory,
-                this::failsCheckpoint);
+        return DurableCounter.open(world, version, directory, this::failsCheckpoint);
     }
 
     /** Only early in a run, because a leader waits for several election timeouts before it tries again. */

@@ -1,26 +1,20 @@
 package dev.seaworthy.sim.server;
 
-import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.digest.DigestChecker;
-import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.kv.members.MemberCodec;
-import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.ServerCore;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
-import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
@@ -50,7 +44,7 @@ public final class SimServer {
     private final Environment world;
     private final int node;
     private final DrawSequence draws;
-    private final CounterMachine application;
+    private final ServedState state;
     private final CompositeStateMachine machine;
     private final ServerCore core;
     private final WatchThread watches;
@@ -62,7 +56,6 @@ public final class SimServer {
     /** The connections that end with the process: those of its clients, and its own to leaders. */
     private final List<Connection> connections = new ArrayList<>();
 
-    private long membersDigest;
     private boolean ended;
     private long busyUntilNanos;
     private long workersHeldUntilNanos;
@@ -78,21 +71,10 @@ public final class SimServer {
         oracle = world.oracles().processStarted(node);
         listener = world.oracles().listenerOf(node);
         ApplicationSpec features = world.spec().application();
-        application = world.spec().applicationPpm() > 0 || features != null ? new CounterMachine() : null;
         int version = features == null ? 1 : PublishingCounter.startVersion(world, node, incarnation);
         database = world.databases() == null ? null : new ServerDatabase(world, this, draws, version);
-        StateMachine hosted = application;
-        if (database != null) {
-            hosted = database.application();
-        } else if (features != null) {
-            hosted = new ApplicationStateMachine(
-                    new PublishingCounter(application, world, version, /* reports= */ true), features.toLimits());
-        }
-        machine = new CompositeStateMachine(
-                this::onMembersChanged, hosted, world.spec().effectiveStoreLimits());
-        if (world.spec().hasNewClusterMarker()) {
-            NewClusterMarker.addTo(machine);
-        }
+        state = new ServedState(world, version, database == null ? null : database.application(), /* reports= */ true);
+        machine = state.machine;
         watches = new WatchThread(world, this, machine.store().view(), draws);
         ServerPorts ports = new ServerPorts(
                 this::submitJob,
@@ -161,22 +143,7 @@ public final class SimServer {
 
     /** A digest of the store, the member records and the application, in constant time. */
     public StateDigest digest() {
-        StateDigest store = machine.store().digest();
-        Digest digest = new Digest(store.high(), store.low())
-                .add(membersDigest)
-                .add(application == null ? 0 : application.count());
-        if (database != null) {
-            // A database may be ahead of its replica, so it is compared after each batch instead.
-            return StateDigest.of(digest.add(database.application().lastApplied()));
-        }
-        return StateDigest.of(
-                world.spec().application() == null
-                        ? digest
-                        : digest.add(Encodable.toBytes(machine.application().view())));
-    }
-
-    private void onMembersChanged(MemberDirectory directory) {
-        membersDigest = new Digest().add(MemberCodec.encode(directory)).low();
+        return state.digest(database == null ? 0 : database.application().lastApplied());
     }
 
     /** The core has run at this time of the machine's clock. */
@@ -241,12 +208,13 @@ public final class SimServer {
         return database != null && database.hasCheckpoint();
     }
 
-    /** If the outcome is a backup with a database, checks its files. */
+    /** If the outcome is a backup, checks the files of its database, and gives it to the operator. */
     void checkBackup(Outcome<?> outcome) {
-        if (database != null
-                && outcome instanceof Outcome.Done<?> done
-                && done.value() instanceof MaintenanceRequest.Captured backup) {
-            database.checkBackup(backup);
+        if (outcome instanceof Outcome.Done<?> done && done.value() instanceof MaintenanceRequest.Captured backup) {
+            if (database != null) {
+                database.checkBackup(backup);
+            }
+            world.onBackup(backup);
         }
     }
 

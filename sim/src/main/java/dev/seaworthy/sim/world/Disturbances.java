@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.world;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -41,6 +42,13 @@ public final class Disturbances {
     /** Passes on the node of each one that begins. */
     public void onBegin(IntConsumer listener) {
         listeners.add(listener);
+    }
+
+    /** Forgets the listeners and the active ones, and counts that as one that affects all machines. */
+    void reset() {
+        listeners.clear();
+        Arrays.fill(active, 0);
+        occur(ALL);
     }
 
     /** One begins, which {@link #end} must end. */

@@ -67,9 +67,16 @@ public final class FaultInjector {
         faults = new ArrayList<>(world.scenario().faults());
     }
 
-    /** Schedules the timed faults and the heal, and registers the triggers of the other faults. */
+    /**
+     * Schedules the timed faults and the heal, and registers the triggers of the other faults. A later call only
+     * changes their target.
+     */
     public void start(Cluster target) {
+        boolean isStarted = cluster != null;
         cluster = target;
+        if (isStarted) {
+            return;
+        }
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             if (fault.trigger() == null) {
@@ -109,6 +116,18 @@ public final class FaultInjector {
         List.copyOf(active.keySet()).stream()
                 .filter(i -> kinds.test(faults.get(i).kind()))
                 .forEach(this::end);
+    }
+
+    /** Ends the active faults of a cluster whose processes have all ended, without starting any. */
+    void cancelActive() {
+        List<Active> ended = List.copyOf(active.values());
+        active.clear();
+        world.network().endAll();
+        world.diskTimes().endAll();
+        for (Active fault : ended) {
+            world.emit(() -> new FaultEvent.Ended(fault.struck()));
+            victims(fault.node()).forEach(id -> repair(fault.fault().kind(), id));
+        }
     }
 
     private boolean begin(int i, int node) {

@@ -47,6 +47,7 @@ public final class World implements ViolationSink {
     private final CaseCounts cases = new CaseCounts();
     private final Digest hash = new Digest();
     private final SeenStates states;
+    private Cluster cluster;
     private Violated violation;
     private int awaitedChecks;
     private Runnable stepper = this::step;
@@ -186,6 +187,23 @@ public final class World implements ViolationSink {
 
     public boolean awaitsChecks() {
         return awaitedChecks > 0;
+    }
+
+    /** The newest one, if a disaster has replaced the first. */
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public void setCluster(Cluster next) {
+        cluster = next;
+    }
+
+    /** Cancels the active faults and all that a lost cluster, its clients and its oracles have scheduled. */
+    public void abandonCluster() {
+        faults.cancelActive();
+        queue.cancel(event -> event.kind() != EventKind.FAULT_BEGIN && event.kind() != EventKind.HEAL);
+        awaitedChecks = 0;
+        disturbances.reset();
     }
 
     /** Advances the time to the next event, and runs it. Returns null if it does not count. */

@@ -36,7 +36,8 @@ public record LogReplay(IntactCopy copy, CompositeStateMachine state, Operator o
      *
      * @param scratch empty, and gets that copy
      */
-    public EntryId withDatabase(DurableStateMachine.Factory factory, StateDirectory scratch) throws IOException {
+    public EntryId withDatabase(DurableStateMachine.Factory factory, StateDirectory scratch, ApplicationLimits limits)
+            throws IOException {
         restoreSnapshot();
         if (state.hasApplicationState() && state.databaseIndex() == 0) {
             throw new IOException("its state machine is not a durable one: name the class that the cluster has run");
@@ -46,8 +47,8 @@ public record LogReplay(IntactCopy copy, CompositeStateMachine state, Operator o
         if (copy.neededDatabase().isPresent()) {
             Folders.replaceContent(copy.neededDatabase().get(), scratch.current());
         }
-        try (SurvivingDatabase database = new SurvivingDatabase(
-                scratch, factory, ApplicationLimits.DEFAULT, operator.accepts(Remedy.Accept.DAMAGED_DATABASE))) {
+        try (SurvivingDatabase database =
+                new SurvivingDatabase(scratch, factory, limits, operator.accepts(Remedy.Accept.DAMAGED_DATABASE))) {
             database.requireCommand(state.databaseIndex());
             replay(copy.log(), database, this::apply);
             if (copy.afterGap().isPresent()) {

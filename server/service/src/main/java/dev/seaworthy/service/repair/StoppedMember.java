@@ -1,5 +1,6 @@
 package dev.seaworthy.service.repair;
 
+import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -110,7 +111,7 @@ public final class StoppedMember implements AutoCloseable {
         try {
             LogReplay replay = new LogReplay(copy, state, operator);
             if (machine instanceof UserMachine.Durable durable) {
-                return new State(state, replay.withDatabase(durable.factory(), scratch));
+                return new State(state, replay.withDatabase(durable.factory(), scratch, ApplicationLimits.DEFAULT));
             }
             EntryId last = replay.inMemory();
             if (state.databaseIndex() > 0

@@ -40,7 +40,7 @@ public record DirectConnection(Host host) implements HostConnection {
         ReplicaImage load(long groupId, boolean acceptsDamagedDatabase, InputStream backup) throws IOException;
 
         /** Called before a fence is sent. */
-        default void onFencing(long groupId) {}
+        default void onFencing(long groupId, RecoveryFence fence) {}
 
         default Optional<GroupReply<Void>> restore(BackupCalls.Target target, ReplicaImage image) {
             return await((calls, done) -> calls.restore(target, image, done));
@@ -120,7 +120,7 @@ public record DirectConnection(Host host) implements HostConnection {
 
     @Override
     public void fence(long groupId, RecoveryFence fence, EntryId saved) {
-        host.onFencing(groupId);
+        host.onFencing(groupId, fence);
         this.<Void>call((calls, done) -> calls.fence(groupId, fence, saved, done));
     }
 

@@ -29,6 +29,9 @@ final class ServedClient {
     /** How long an operation with all its calls may take, in progress units. */
     private static final int OPERATION_UNITS_MAX = 100;
 
+    /** No operation from this number on has begun. */
+    long nextOperation;
+
     private final Environment world;
     private final int number;
     private final WorkloadSpec workload;
@@ -80,16 +83,16 @@ final class ServedClient {
         return new OperatorSession(operation, libraries.certifiedRoot().channel());
     }
 
-    /** Schedules the first operation from this number on. */
-    void schedule(long from) {
-        Long next = steps == null ? Long.valueOf(from) : steps.ceilingKey(from);
+    void scheduleNext() {
+        Long next = steps == null ? Long.valueOf(nextOperation) : steps.ceilingKey(nextOperation);
         if (next == null || next >= workload.operationsPerClient()) {
             hasBegunAll = true;
             return;
         }
         long atNanos = steps == null ? world.now() + thinkNanos(next) : Math.max(world.now(), steps.get(next));
         world.schedule(atNanos, 0, () -> {
-            schedule(next + 1);
+            nextOperation = next + 1;
+            scheduleNext();
             begin(operation(next));
         });
     }

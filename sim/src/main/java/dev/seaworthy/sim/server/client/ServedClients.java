@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.server.client;
 
 import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.TriggerEvent;
@@ -38,8 +39,15 @@ public final class ServedClients {
         }
     }
 
+    /** Lets the clients go on with the operations that they have not begun in a lost cluster. */
+    public void continueAfter(ServedClients lost) {
+        for (int i = 0; i < clients.size(); i++) {
+            clients.get(i).nextOperation = lost.clients.get(i).nextOperation;
+        }
+    }
+
     public void start() {
-        clients.forEach(client -> client.schedule(0));
+        clients.forEach(ServedClient::scheduleNext);
         watchers.forEach(Watcher::start);
         if (world.spec().application() != null) {
             clients.stream()
@@ -47,7 +55,7 @@ public final class ServedClients {
                     .forEach(it -> subscribers.add(it.newSubscriber()));
             subscribers.forEach(Subscriber::start);
         }
-        if (world.spec().standbyNanos() != null && !clients.isEmpty()) {
+        if (world.spec().standbyNanos() != null && world.spec().standbyNanos() >= world.now() && !clients.isEmpty()) {
             clients.get(0).scheduleStandby(world.spec().standbyNanos());
         }
     }
@@ -66,6 +74,11 @@ public final class ServedClients {
             case REPLACE_UNREADY -> new MemberReplacement(session).step();
             case FREE_SPACE -> new SpaceRecovery(session).awaitAlarm();
             case EXCEED_LIMITS -> new ForbiddenRequests(session).send();
+            case RESTORE ->
+                session.call(
+                        1 + (int) (world.now() % world.scenario().nodes()),
+                        new MaintenanceRequest.Capture(),
+                        session.operation()::end);
             default -> conflicts.send(session, action.trigger(), node);
         }
     }

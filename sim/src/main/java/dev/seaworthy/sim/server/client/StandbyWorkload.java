@@ -36,7 +36,8 @@ final class StandbyWorkload {
 
     /** Ends a standby that is still on, because no lease would expire otherwise. Called repeatedly after the heal. */
     void finish() {
-        if (last != null && last.isEnded() && last.store().lease(Lease.STANDBY) != null) {
+        if ((last == null ? client == 1 : last.isEnded())
+                && world.oracles().log().latest().store().lease(Lease.STANDBY) != null) {
             next().withLongTimeout()
                     .withSyncedEndpoints()
                     .perform(libraries.certifiedRoot(), new LeaseRequest.Revoke(Lease.STANDBY));

@@ -123,20 +123,10 @@ public final class CommittedLog {
         return latest();
     }
 
-    /** Such a command changes nothing, except that members estimate the cluster time from it. */
-    void appendMalformed(LogEntry entry, long nowNanos) {
-        State same = latest();
+    /** Adds a state that no valid command has caused. Members still estimate the cluster time from it. */
+    void appendState(long index, long clusterNanos, StoreView store, long nowNanos) {
         states.add(new State(
-                entry.index(),
-                null,
-                null,
-                null,
-                0,
-                same.moment(),
-                same.store(),
-                same.members(),
-                entry.timeNanos(),
-                nowNanos));
+                index, null, null, null, 0, reference.now(), store, records.directory(), clusterNanos, nowNanos));
     }
 
     /** The specification, which has executed all commands. */

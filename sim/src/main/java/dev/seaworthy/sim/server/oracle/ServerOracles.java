@@ -154,11 +154,29 @@ public final class ServerOracles {
 
     /** The first replica has rejected a malformed command. */
     public void skipped(LogEntry entry) {
-        log.appendMalformed(entry, cluster.now());
+        log.appendState(entry.index(), entry.timeNanos(), log.latest().store(), cluster.now());
     }
 
     /** The first replica has applied a command, with this result and this state of the store. */
     public void executed(LogEntry entry, byte[] result, StoreView store) {
+        State state = inherited(entry, result, store);
+        if (state.tookEffect()) {
+            if (!retention.isAutomatic(state)) {
+                writes.executed(state);
+            }
+            standby.executed(state, entry.term());
+        }
+    }
+
+    /** A restore or a recovery has ended the log of the old cluster at this index, and may have raised the revision. */
+    public void founded(long index, long clusterNanos, long revisionBump, StoreView store) {
+        log.reference().bumpRevision(revisionBump);
+        log.appendState(index, clusterNanos, store, cluster.now());
+        retention.executed(log.latest());
+    }
+
+    /** As {@link #executed}, without asking which client or leader has caused the command. */
+    public State inherited(LogEntry entry, byte[] result, StoreView store) {
         State state = log.append(entry, result, store, cluster.now());
         leases.applied(cluster.now());
         leadership.executed(entry);
@@ -171,17 +189,14 @@ public final class ServerOracles {
             }
         } else if (state.tookEffect()) {
             retention.executed(state);
-            if (!retention.isAutomatic(state)) {
-                writes.executed(state);
-            }
             leases.executed(cluster.now(), entry.index(), state.command(), store);
-            standby.executed(state, entry.term());
             fencing.executed(entry.index(), state.command(), store);
             handovers.executed(state);
             if (LockOracle.isQueueing(state.command())) {
                 locks.checkQueues();
             }
         }
+        return state;
     }
 
     /** The run is over, and this member has applied the whole log. */

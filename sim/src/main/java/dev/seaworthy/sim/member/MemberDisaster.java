@@ -1,0 +1,178 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.recovery.FoundingState;
+import dev.seaworthy.sim.disk.StoredLog;
+import dev.seaworthy.sim.event.OperatorEvent;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.ghost.EntryTree;
+import dev.seaworthy.sim.scenario.ActionKind;
+import dev.seaworthy.sim.scenario.MembershipAction;
+import dev.seaworthy.sim.server.FounderData;
+import dev.seaworthy.sim.server.InheritedLog;
+import dev.seaworthy.sim.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Loses a served cluster amid the calls and faults of a run. The operator restores a backup, or recovers a survivor,
+ * and the rest of the scenario runs in the new cluster, with all clients and oracles. Not thread safe.
+ */
+final class MemberDisaster {
+    private static final long REVISION_BUMP = 100;
+
+    private final MemberCluster old;
+    private final World world;
+    private final MembershipAction action;
+    private final DrawSequence draws;
+    private final long revisionBump;
+
+    /** The entries that the new cluster must have, as the oracles know them. */
+    private final List<LogEntry> log = new ArrayList<>();
+
+    /** Null until there is a backup, or a survivor has been read. */
+    private FounderData data;
+
+    private Configuration founders;
+
+    MemberDisaster(MemberCluster old, MembershipAction action) {
+        this.old = old;
+        this.action = action;
+        world = old.world();
+        draws = world.draws(RandomStream.OPERATOR, action.id(), 0);
+        revisionBump = draws.percent(30) ? REVISION_BUMP : 0;
+    }
+
+    /** Strikes as soon as there is a copy to continue from, unless the faults have ended by then. */
+    void attempt() {
+        if (world.now() >= world.scenario().healNanos()) {
+            return;
+        }
+        List<SimNode> survivors =
+                old.nodes().stream().filter(this::hasUsableLog).toList();
+        if (action.kind() == ActionKind.RECOVER && !survivors.isEmpty()) {
+            SimNode survivor = draws.oneOf(survivors);
+            loseCluster("recover " + survivor.place() + " as a new cluster");
+            read(survivor);
+            found(List.of((long) survivor.id()));
+        } else if (data != null) {
+            loseCluster("restore the backup of index " + log.size());
+            found(LongStream.rangeClosed(1, draws.between(1, world.scenario().voters()))
+                    .boxed()
+                    .toList());
+        } else {
+            if (action.kind() == ActionKind.RESTORE) {
+                old.served().clients().perform(action, 0);
+            }
+            world.after(draws.between(1, 2 * world.timeoutNanos()), this::attempt);
+        }
+    }
+
+    /** Damaged files, and a database that is ahead of its log, are left to the sweeps of the real file formats. */
+    private boolean hasUsableLog(SimNode node) {
+        long needed = Math.max(
+                1,
+                old.served().databases() == null ? 0 : old.served().databases().lastCommand());
+        return node.isUp()
+                && !node.storage().disk().files().hasDamagedBlock()
+                && !node.storage().disk().hasFlippedBits()
+                && needed <= old.oracles().committedIndex()
+                && old.oracles()
+                        .ghost()
+                        .holds(
+                                node.id(),
+                                needed,
+                                old.oracles().committedEntry(needed).term());
+    }
+
+    void onBackup(MaintenanceRequest.Captured backup) {
+        if (action.kind() == ActionKind.RESTORE && data == null && backup.last().index() > 0) {
+            try {
+                data = FounderData.ofBackup(backup, revisionBump);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            LongStream.rangeClosed(1, backup.last().index())
+                    .forEach(it -> log.add(old.oracles().committedEntry(it)));
+        }
+    }
+
+    private void loseCluster(String remedy) {
+        old.nodes().forEach(SimNode::crash);
+        world.abandonCluster();
+        world.emit(() -> new OperatorEvent.ActionBegun(action.id(), remedy, "the cluster is lost"));
+    }
+
+    private void read(SimNode survivor) {
+        StoredLog stored = survivor.storage().durable();
+        long last = stored.lastIndex();
+        EntryTree tree = old.oracles().ghost().tree();
+        long term = last == stored.base() ? stored.start().base().term() : stored.termAt(last);
+        for (int id = tree.find(last, term); id != EntryTree.NONE; id = tree.predecessor(id)) {
+            log.add(0, tree.entry(id));
+        }
+        Optional<Path> database = Optional.ofNullable(old.served().databases())
+                .map(it -> it.filesOf(survivor.id()).current());
+        try {
+            data = FounderData.ofSurvivor(old.served(), survivor.storage().readOffline(database), revisionBump);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        world.machine(survivor.id()).endProcess();
+    }
+
+    private void found(List<Long> nodeIds) {
+        List<Member> fresh = nodeIds.stream().map(this::newMember).toList();
+        founders = FoundingState.founders(
+                nodeIds, fresh.stream().mapToLong(Member::diskId).iterator()::nextLong);
+        if (!founders.voters().equals(fresh)) {
+            world.report(
+                    "Disaster",
+                    "OLD_DISK_IDS",
+                    "the founders " + founders.voters(),
+                    " lack their new disk ids, so old members could take their places");
+            return;
+        }
+        old.close();
+        MemberCluster cluster = new MemberCluster(old, this);
+        world.setCluster(cluster);
+        install(cluster);
+        cluster.start();
+    }
+
+    /** Every machine gets a new disk. */
+    Member newMember(long node) {
+        return new Member(node, old.node((int) node).member().diskId() + 1);
+    }
+
+    Configuration founders() {
+        return founders;
+    }
+
+    /** Informs the oracles of the new cluster, and writes the founders' disks. */
+    private void install(MemberCluster cluster) {
+        InheritedLog inherited = new InheritedLog(cluster.served(), data);
+        log.forEach(entry -> inherited.add(entry, old.malformedCommands().contains(entry.payload())));
+        cluster.oracles().onInherited((int) founders.voters().get(0).nodeId(), inherited.finish(), inherited.digest());
+        for (Member founder : founders.voters()) {
+            int node = (int) founder.nodeId();
+            cluster.oracles().ghost().roster().assign(node, founder);
+            cluster.node(node)
+                    .storage()
+                    .writeOffline(archive -> FoundingState.save(data.state(), data.last(), founders, archive::save));
+            if (cluster.served().databases() != null) {
+                data.database()
+                        .writeTo(cluster.served().databases().filesOf(node).current());
+            }
+        }
+    }
+}
