@@ -36,7 +36,14 @@ class CreationThrottleTest {
                 .execute(() -> LongStream.rangeClosed(1, GROUPS)
                         .forEach(id -> host.createGroup(id, List.of(1L, 2L), outcomes::add)));
 
-        assertTrue(cluster.await(() -> outcomes.size() == GROUPS));
+        List<Integer> createdAtDeletion = new ArrayList<>();
+        cluster.host(1)
+                .execute(() -> LongStream.of(1, GROUPS)
+                        .forEach(id -> host.deleteGroup(id, outcome -> createdAtDeletion.add(outcomes.size()))));
+
+        assertTrue(cluster.await(() -> createdAtDeletion.size() == 2));
+
+        assertEquals(List.of(CatalogBatch.COMMANDS_MAX, GROUPS), createdAtDeletion);
 
         assertEquals(Set.of(new GroupOutcome.Done()), Set.copyOf(outcomes));
         long leaderless = LongStream.rangeClosed(1, GROUPS)

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.catalog.GroupOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +25,13 @@ final class CatalogClient {
     private final HostContext host;
     private final GroupCatalog catalog;
     private final ArrayDeque<Request> waiting = new ArrayDeque<>();
+
+    /** The creations that the {@link CreationThrottle} holds back, and later commands for their groups. */
+    private final ArrayDeque<Request> deferred = new ArrayDeque<>();
+
+    /** How many of those each group has. */
+    private final TreeMap<Long, Integer> deferredGroups = new TreeMap<>();
+
     private List<Request> sent = List.of();
 
     /** Null if none is in flight. */
@@ -40,14 +48,33 @@ final class CatalogClient {
     }
 
     void submit(CatalogCommand command, Consumer<GroupOutcome> listener) {
-        if (waiting.size() >= WAITING_MAX) {
+        if (waiting.size() + deferred.size() >= WAITING_MAX) {
             listener.accept(new GroupOutcome.Refused(command.groupId(), GroupOutcome.Cause.OVERLOADED));
             return;
         }
         if (waiting.isEmpty() && batch == null) {
             progressNanos = host.now;
         }
-        waiting.add(new Request(command, listener));
+        // Repairs of other groups do not wait behind throttled creations.
+        boolean isCreation = command instanceof CatalogCommand.Create;
+        if (deferredGroups.containsKey(command.groupId()) || isCreation && (!deferred.isEmpty() || !admitsCreation())) {
+            deferred.add(new Request(command, listener));
+            deferredGroups.merge(command.groupId(), 1, Integer::sum);
+        } else {
+            waiting.add(new Request(command, listener));
+        }
+    }
+
+    private boolean admitsCreation() {
+        return waiting.size() < CatalogBatch.COMMANDS_MAX && host.creations.admitsMore();
+    }
+
+    private void admitDeferred() {
+        while (!deferred.isEmpty() && admitsCreation()) {
+            waiting.add(deferred.remove());
+            deferredGroups.computeIfPresent(
+                    waiting.getLast().command().groupId(), (id, count) -> count == 1 ? null : count - 1);
+        }
     }
 
     /** Proposes a batch if this host leads the catalog. Its sender learns of the outcome from its own copy. */
@@ -60,7 +87,10 @@ final class CatalogClient {
 
     void run() {
         if (batch == null && waiting.isEmpty()) {
-            return;
+            progressNanos = host.now;
+            if (deferred.isEmpty()) {
+                return;
+            }
         }
         List<GroupOutcome> outcomes = batch == null ? null : catalog.outcomes(batch);
         if (outcomes != null) {
@@ -74,12 +104,11 @@ final class CatalogClient {
             failAll(GroupOutcome.Cause.NO_LEADER);
         }
         long leaderId = host.groups.get(GroupCatalog.GROUP_ID).leaderId();
+        if (batch == null) {
+            admitDeferred();
+        }
         if (leaderId != 0 && batch == null && !waiting.isEmpty()) {
-            if (host.creations.admitsMore() || !(waiting.peek().command() instanceof CatalogCommand.Create)) {
-                beginBatch();
-            } else {
-                progressNanos = host.now;
-            }
+            beginBatch();
         }
         if (leaderId != 0 && batch != null && (leaderId != sentToId || host.now >= repeatNanos)) {
             sendTo(leaderId);
@@ -117,6 +146,9 @@ final class CatalogClient {
     /** Ends the requests in flight as unknown, and refuses the others. */
     void failAll(GroupOutcome.Cause cause) {
         List<Request> unknown = takeSent();
+        waiting.addAll(deferred);
+        deferred.clear();
+        deferredGroups.clear();
         List<Request> refused = List.copyOf(waiting);
         waiting.clear();
         unknown.forEach(request -> request.listener().accept(new GroupOutcome.Unknown()));

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Backpressure for the creation of groups. A new group costs heartbeats and elections until it goes quiet. If thousands
- * begin at once, their timeouts expire in the host's own queue, and none gets there.
+ * begin at once, their timeouts expire in the host's own queue, and none gets there. Only this host's replicas count.
  */
 final class CreationThrottle {
     private static final int UNSETTLED_MAX = 256;
