@@ -203,7 +203,8 @@ public final class GroupStorage implements HostStorage {
                                 new SnapshotReader(new PrefixedBlobs(blobs, id), snapshot).verify();
                                 result[0] = () -> then.accept(snapshot);
                             } catch (IOException | RuntimeException e) {
-                                result[0] = () -> onFailure.accept(e.toString());
+                                result[0] = () ->
+                                        onFailure.accept(e instanceof StoreException ? e.getMessage() : e.toString());
                             }
                         },
                         () -> result[0].run());

@@ -44,7 +44,9 @@ final class GroupResults {
             if (!isOneOfMany) {
                 throw e;
             }
-            operator.onWarning("group " + groupId + ": " + e.getMessage());
+            String message = String.valueOf(e.getMessage());
+            operator.onWarning(
+                    message.startsWith("group " + groupId + ": ") ? message : "group " + groupId + ": " + message);
             Optional<Remedy> remedy =
                     Optional.ofNullable(e instanceof RefusalException refusal ? refusal.remedy() : null);
             operator.onResult(new Operator.Result(
