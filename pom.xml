@@ -547,6 +547,11 @@
                             <signaturesFiles>
                                 <signaturesFile>${maven.multiModuleProjectDirectory}/build/rules/determinism.txt</signaturesFile>
                             </signaturesFiles>
+                            <!-- These vary on purpose what differs between processes, outside any run. -->
+                            <excludes>
+                                <exclude>dev/seaworthy/sim/scratch/SampleProcess.class</exclude>
+                                <exclude>dev/seaworthy/sim/scratch/SecondJvm.class</exclude>
+                            </excludes>
                         </configuration>
                     </execution>
                     <execution>

@@ -7,6 +7,7 @@ open module dev.seaworthy.sim {
     requires transitive dev.seaworthy.server;
     requires transitive dev.seaworthy.storage;
     requires com.fasterxml.jackson.databind;
+    requires java.management;
 
     exports dev.seaworthy.sim;
     exports dev.seaworthy.sim.application;
@@ -32,6 +33,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.requests;
     exports dev.seaworthy.sim.scenario;
     exports dev.seaworthy.sim.schedule;
+    exports dev.seaworthy.sim.scratch;
     exports dev.seaworthy.sim.server;
     exports dev.seaworthy.sim.server.client;
     exports dev.seaworthy.sim.server.oracle;

@@ -33,6 +33,7 @@ public final class ScenarioRun {
     private final RunSink listener;
     private final StepSink steps;
     private long events;
+    private Runnable onStep = () -> {};
 
     /**
      * Creates a run, which {@link #run()} starts.
@@ -109,10 +110,13 @@ public final class ScenarioRun {
             }
             if (world.violation() == null) {
                 cluster().fireRemainingTimers();
+            } else if (world.isTraced()) {
+                cluster().describeReplicas();
             }
         } finally {
             cluster().close();
         }
+        onStep.run();
         Cluster.Counts counts = cluster().finish(listener == null ? null : listener::onHistoryChecked);
         RunResult result = new RunResult(
                 world.scenario().seed(),
@@ -132,6 +136,7 @@ public final class ScenarioRun {
     }
 
     private void step() {
+        onStep.run();
         World.Event event = world.step();
         if (event == null) {
             return;
@@ -164,6 +169,12 @@ public final class ScenarioRun {
         if (cluster() instanceof MemberCluster members) {
             members.reportStates(reached);
         }
+        return run();
+    }
+
+    /** Runs like {@link #run()}, and calls back before each step, for a watchdog. */
+    public RunResult runReporting(Runnable progress) {
+        onStep = progress;
         return run();
     }
 

@@ -9,6 +9,7 @@ import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.story.Story;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,8 @@ public final class CampaignSummary {
     private static TwoColumnTable counts(Totals totals) {
         TwoColumnTable columns = new TwoColumnTable();
         columns.row("seeds", totals.seeds());
-        columns.row("events", totals.events());
+        // The timeline of one run numbers other events than these.
+        columns.row(totals.seeds() == 1 ? "simulator steps" : "events", totals.events());
         columns.row("virtual time", NumberFormats.duration(totals.virtualNanos()));
         columns.row("elections", totals.elections());
         columns.row("commits", totals.commits());
@@ -146,7 +148,7 @@ public final class CampaignSummary {
                 + (finding.violation().atNanos() > 0
                         ? " at " + NumberFormats.millis(finding.violation().atNanos()) + " ms"
                         : ""));
-        out.println(INDENT + shown.text(finding.violation().story()));
+        out.println(INDENT + shown.text(Story.headline(finding.violation())));
         out.println(INDENT + style.dim("replay: ") + shown.text(replay.apply(finding.seed())));
     }
 }

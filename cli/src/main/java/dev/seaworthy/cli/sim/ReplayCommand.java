@@ -10,6 +10,7 @@ import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.cli.disk.RunStorage;
 import dev.seaworthy.cli.disk.StorageOption;
 import dev.seaworthy.cli.zoo.ZooOption;
+import dev.seaworthy.sim.Breakpoint;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.Violation;
@@ -23,8 +24,9 @@ import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.Departures;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.schedule.ClusterSchedule;
-import dev.seaworthy.sim.story.Story;
+import dev.seaworthy.sim.story.Evidence;
 import dev.seaworthy.sim.story.TracedRun;
+import dev.seaworthy.sim.story.UnusedInput;
 import dev.seaworthy.zoo.PatchedRunner;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -65,6 +67,13 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Write the run as one HTML file, which can itself be replayed.")
     private Path html;
 
+    @Option(
+            names = "--break-at",
+            paramLabel = "EVENT",
+            description = "At the event with this number, call"
+                    + " dev.seaworthy.sim.Breakpoint.reached, where a debugger can stop.")
+    private Long breakAt;
+
     @Mixin
     private ZooOption zoo;
 
@@ -81,6 +90,9 @@ public final class ReplayCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--trace and --json cannot be combined");
         }
 
+        if (breakAt != null && breakAt < 1) {
+            throw new ParameterException(spec.commandLine(), "--break-at: events are numbered from 1, as in --trace");
+        }
         if (zoo.bug() != null && !storage.asArguments().isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--zoo works only with simulated disks: omit --storage");
         }
@@ -88,6 +100,10 @@ public final class ReplayCommand implements Callable<Integer> {
         if (schedule.isPresent()) {
             if (!storage.asArguments().isEmpty()) {
                 throw new ParameterException(spec.commandLine(), "a schedule runs without storage: omit --storage");
+            }
+            if (breakAt != null) {
+                throw new ParameterException(
+                        spec.commandLine(), "a schedule has its events only after it has run: omit --break-at");
             }
             return new ScheduleCommands(commandContext, spec.commandLine(), zoo, html)
                     .replay(schedule.get(), trace, json);
@@ -106,7 +122,8 @@ public final class ReplayCommand implements Callable<Integer> {
         Runs runs = zoo.bug() == null
                 ? (one, sink) -> CrashViolation.orViolation(disks.simulator(), one, sink)
                 : zoo.runs(commandContext);
-        Timeline timeline = trace ? new Timeline(out, TerminalEscaper.onOutput()) : null;
+        UnusedInput unused = new UnusedInput(scenario);
+        RunSink timeline = trace || breakAt != null || !what.isSeed() ? listener(unused) : null;
         boolean isRecorded = html != null || zoo.bug() != null;
         RunRecorder recorder = isRecorded ? new RunRecorder(timeline) : null;
         long start = commandContext.nanoTime().getAsLong();
@@ -125,6 +142,9 @@ public final class ReplayCommand implements Callable<Integer> {
                 crash.printStackTrace(out);
             }
         }
+        if (!what.isSeed()) {
+            unused.warnings().forEach(it -> spec.commandLine().getErr().println("seaworthy: warning: " + it));
+        }
         if (html != null) {
             Optional<Violation> violation =
                     result.findings().stream().map(Finding::violation).findFirst();
@@ -132,6 +152,19 @@ public final class ReplayCommand implements Callable<Integer> {
         }
         print(disks, scenario, run == null || run.hash().isEmpty() ? null : run.hash(), runs, result);
         return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
+    }
+
+    private RunSink listener(UnusedInput unused) {
+        TerminalEscaper shown = TerminalEscaper.onOutput();
+        RunSink timeline = trace ? new Timeline(spec.commandLine().getOut(), shown) : (atNanos, event) -> {};
+        RunSink both = (atNanos, event) -> {
+            timeline.event(atNanos, event);
+            unused.event(atNanos, event);
+        };
+        return breakAt == null
+                ? both
+                : new Breakpoint(
+                        breakAt, both, line -> spec.commandLine().getErr().println(shown.line(line)));
     }
 
     /** A run with a bug, in another class loader. */
@@ -173,7 +206,9 @@ public final class ReplayCommand implements Callable<Integer> {
         TerminalEscaper shown = TerminalEscaper.onOutput();
         out.println(paint.bold("Seed " + scenario.seed()) + ", " + NumberFormats.count(scenario.nodes(), "node")
                 + ", profile " + shown.line(scenario.profile()) + ":");
-        summary.printTotals(result, disks.counts());
+        if (hash != null) {
+            summary.printTotals(result, disks.counts());
+        }
         out.println("  hash   " + (hash == null ? "none: the run crashed" : hash));
         summary.printFindings(result, replay);
         String expected = shown.line(String.valueOf(scenario.expect()));
@@ -183,7 +218,7 @@ public final class ReplayCommand implements Callable<Integer> {
         });
         if (!result.isClean()) {
             out.println();
-            out.println(shown.text(Story.of(TracedRun.of(runs, scenario))));
+            out.println(shown.text(Evidence.withStory(TracedRun.of(runs, scenario))));
             String departures = Departures.sentence(scenario);
             if (!departures.isEmpty()) {
                 out.println();

@@ -68,7 +68,7 @@ final class ScenarioArgument {
         }
     }
 
-    private boolean isSeed() {
+    boolean isSeed() {
         return what.matches("\\d{1,18}");
     }
 

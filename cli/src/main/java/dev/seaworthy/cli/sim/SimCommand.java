@@ -291,6 +291,15 @@ public final class SimCommand implements Callable<Integer> {
         if (jobs != null && jobs < 1) {
             throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
         }
+        if (seeds != null
+                && seeds.from() > 1
+                && time == null
+                && !spec.findOption("--seeds").originalStringValues().get(0).contains("..")) {
+            spec.commandLine()
+                    .getErr()
+                    .println("seaworthy: this runs only seed " + seeds.from() + "; for so many seeds, give --seeds 1.."
+                            + seeds.from());
+        }
         SeedRange range = seeds != null ? seeds : new SeedRange(1, time == null ? 1_000 : TIMED_SEED_MAX);
         long last = time != null && range.size() == 1 ? TIMED_SEED_MAX : range.to();
         return new CampaignPlan(

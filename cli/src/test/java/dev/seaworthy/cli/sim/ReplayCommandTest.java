@@ -66,9 +66,9 @@ class ReplayCommandTest {
                 .expect(0)
                 .out();
         assertEquals("""
-                          ms  place  what
-                       1.234  n1     commits to 3
-                   12000.000  n2     is paused
+                  event          ms  place  what
+                      1       1.234  n1     commits to 3
+                      2   12000.000  n2     is paused
                 """, out.lines().limit(3).map(line -> line + "\n").reduce("", String::concat));
     }
 

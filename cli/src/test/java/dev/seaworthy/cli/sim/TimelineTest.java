@@ -18,8 +18,10 @@ class TimelineTest {
     @Test
     void scenarioValuesCannotInjectTerminalEscapes() {
         assertEquals(
-                "       1.000  n1     suffers bit rot in \\u001b[2J\\u000a\\u202ex",
+                "      1       1.000  n1     suffers bit rot in \\u001b[2J\\u000a\\u202ex",
                 printed(new TerminalEscaper(true)));
-        assertEquals("       1.000  n1     suffers bit rot in \u001b[2J|\u202ex", printed(new TerminalEscaper(false)));
+        assertEquals(
+                "      1       1.000  n1     suffers bit rot in \u001b[2J|\u202ex",
+                printed(new TerminalEscaper(false)));
     }
 }

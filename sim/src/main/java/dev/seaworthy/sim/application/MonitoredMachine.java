@@ -10,6 +10,7 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,7 +70,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     public boolean prepare(long index, long timeNanos, byte[] command) {
         try {
             return work.prepare(index, timeNanos, command);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             report("while applying the command at index " + index, e);
             throw e;
         }
@@ -104,7 +105,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
                         " and sends it to other replicas");
             }
             return answer;
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             report("while applying the command at index " + index, e);
             throw e;
         }
@@ -139,7 +140,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     private byte[] answerQuery(byte[] query) {
         try {
             return answer(inner.query(query), "query");
-        } catch (Exception | StackOverflowError e) {
+        } catch (Throwable e) {
             report("during a query", e);
             throw e;
         }
@@ -163,16 +164,21 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
         };
     }
 
-    private static byte[] bytesOf(SnapshotView view) throws IOException {
+    private byte[] bytesOf(SnapshotView view) throws IOException {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        view.writeTo(whole);
+        try {
+            view.writeTo(whole);
+        } catch (Throwable e) {
+            report("while writing a snapshot", e);
+            throw e;
+        }
         return whole.toByteArray();
     }
 
     private SnapshotView capture() {
         try {
             return inner.snapshot();
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             report("while capturing its state", e);
             throw e;
         }
@@ -181,8 +187,13 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     @Override
     public void restore(InputStream in) throws IOException {
         callbacks.accept(Callback.RESTORE);
-        // An invalid snapshot is refused with an exception, which the caller handles.
-        inner.restore(in);
+        try {
+            inner.restore(in);
+        } catch (Throwable e) {
+            // No violation yet: that is also how a damaged snapshot is refused.
+            sink.onThrown(e);
+            throw e;
+        }
     }
 
     @Override
@@ -203,13 +214,13 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     /** Takes constant time if the state machine is {@link Digested}; otherwise digests a whole snapshot. */
     @Override
     public StateDigest digest() {
-        if (digested != null) {
-            return digested.digest();
-        }
         try {
-            return StateDigest.of(new Digest().add(bytesOf(capture())));
+            return digested != null ? digested.digest() : StateDigest.of(new Digest().add(bytesOf(capture())));
         } catch (IOException e) {
-            throw new UncheckedIOException("memory takes everything", e);
+            throw new UncheckedIOException(e);
+        } catch (RuntimeException | Error e) {
+            sink.onThrown(e);
+            throw e;
         }
     }
 
@@ -233,11 +244,19 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
         return answer;
     }
 
-    /** Reports that the state machine has thrown. */
+    /** Reports that the state machine has thrown. What an error leads to is reported instead, with it as the cause. */
     public void report(String when, Throwable failure) {
-        StackTraceElement[] frames = failure.getStackTrace();
-        String where = frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber();
-        sink.report(
-                ANSWERS, "THREW", "the state machine of ", place, " threw an exception ", when, ": ", failure, where);
+        sink.onThrown(failure);
+        if (failure instanceof Exception || failure instanceof StackOverflowError) {
+            sink.report(
+                    ANSWERS,
+                    "THREW",
+                    "the state machine of ",
+                    place,
+                    " threw an exception ",
+                    when,
+                    ": ",
+                    Stacks.describe(failure));
+        }
     }
 }

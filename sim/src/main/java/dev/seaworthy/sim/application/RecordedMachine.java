@@ -29,7 +29,7 @@ public final class RecordedMachine extends CallRecorder implements InMemoryState
     public byte[] apply(CommandContext context, byte[] command) throws Exception {
         try {
             return super.apply(context, command);
-        } catch (Exception e) {
+        } catch (Throwable e) {
             onFailure.accept("while applying the command at index " + context.index(), e);
             throw e;
         }
@@ -39,7 +39,7 @@ public final class RecordedMachine extends CallRecorder implements InMemoryState
     public void onTimer(CommandContext context, String timerId) throws Exception {
         try {
             super.onTimer(context, timerId);
-        } catch (Exception e) {
+        } catch (Throwable e) {
             onFailure.accept("in onTimer for the timer " + timerId + " at index " + context.index(), e);
             throw e;
         }

@@ -22,6 +22,10 @@ public record StateDescription(String text, byte[] content) {
     /** What decoding puts in place of bytes that are no text. */
     private static final char NO_CHARACTER = '\uFFFD';
 
+    private static final String OTHER_ORDER =
+            ". Both have the same bytes in another order. If that order means nothing,"
+                    + " as in a hash table, this is a limit of the test, which compares bytes: write them sorted";
+
     private static final int WORD_MIN = 3;
     private static final int BYTES_BEFORE = 4;
     private static final int BYTES_AFTER = 8;
@@ -41,7 +45,14 @@ public record StateDescription(String text, byte[] content) {
 
     private static String describeDifference(byte[] here, byte[] there) {
         int at = Arrays.mismatch(here, there);
-        return "; first difference: " + around(here, at) + " instead of " + around(there, at);
+        return "; first difference: " + around(here, at) + " instead of " + around(there, at)
+                + (here.length > Long.BYTES && Arrays.equals(sorted(here), sorted(there)) ? OTHER_ORDER : "");
+    }
+
+    private static byte[] sorted(byte[] bytes) {
+        byte[] copy = bytes.clone();
+        Arrays.sort(copy);
+        return copy;
     }
 
     /** The text that stands there, or the bytes from there on where there is none. */

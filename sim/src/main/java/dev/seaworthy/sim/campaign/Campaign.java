@@ -31,6 +31,7 @@ public final class Campaign {
     private final RunWatchdog limit;
     private final AtomicLong nextSeed;
     private final Object progressLock = new Object();
+    private boolean stopsWhenEndless;
     private long seedsDone;
     private long eventsDone;
     private long violationsFound;
@@ -131,6 +132,12 @@ public final class Campaign {
                 sum.totals(), sum.violations(), sum.findings(), nanoTime.getAsLong() - start, sum.busyNanos());
     }
 
+    /** The same, but begins no seed after a run has not ended, which has left its thread behind. */
+    public CampaignResult runUntilEndless() throws InterruptedException {
+        stopsWhenEndless = true;
+        return run();
+    }
+
     private TotalsAccumulator work(long start) {
         TotalsAccumulator tally = new TotalsAccumulator();
         while (nanoTime.getAsLong() - start < plan.wallNanosMax()
@@ -154,6 +161,9 @@ public final class Campaign {
             Thread.currentThread().interrupt();
             return;
         } catch (Throwable failure) {
+            if (stopsWhenEndless && failure instanceof EndlessRunException) {
+                nextSeed.set(plan.toSeed() + 1);
+            }
             tally.addCrash(new Finding(seed, CrashViolation.of(failure)));
             report(0, true);
             return;

@@ -4,6 +4,7 @@ import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.event.ThrownException;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -46,9 +47,12 @@ public final class CrashViolation {
         String type = failure.getClass().getName();
         String code = all.length == 0 ? type : type + " at " + method(all[0]);
         frames.addAll(ofEngine);
-        String message = failure.getMessage() == null ? "" : oneLine(failure.getMessage());
-        ThrownException thrown = new ThrownException(type, message, frames);
-        Sentence story = Sentence.of(oneLine(failure.toString()), where, further);
+        ThrownException thrown = ThrownException.of(failure, frames);
+        Sentence story = Stacks.frameOfUser(failure)
+                        .filter(it -> !frames.contains(brief(it)))
+                        .isPresent()
+                ? Sentence.of(Stacks.describe(failure))
+                : Sentence.of(Stacks.oneLine(failure.toString()), where, further);
         return new Violation(new Violated(PROPERTY, code, story, thrown), 0);
     }
 
@@ -80,9 +84,5 @@ public final class CrashViolation {
 
     private static String method(StackTraceElement frame) {
         return frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "." + frame.getMethodName();
-    }
-
-    private static String oneLine(String text) {
-        return text.strip().replaceAll("\\s*\\R\\s*", " / ");
     }
 }

@@ -4,8 +4,8 @@ package dev.seaworthy.sim.campaign;
 public final class EndlessRunException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    EndlessRunException(long nanosMax, StackTraceElement[] where) {
-        super("the run did not end within " + nanosMax / 1_000_000_000 + " s");
+    EndlessRunException(String what, long nanosMax, StackTraceElement[] where) {
+        super(what + " within " + nanosMax / 1_000_000_000 + " s");
         setStackTrace(where);
     }
 }

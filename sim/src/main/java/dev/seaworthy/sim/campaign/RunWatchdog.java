@@ -1,15 +1,17 @@
 package dev.seaworthy.sim.campaign;
 
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * A timeout for runs that never end: broken code may loop forever within one event, where no event limit stops it. A
  * thread cannot be stopped from outside, so each run gets its own, which is abandoned if necessary and does not keep
- * the process alive. Thread safe.
+ * the process alive. In a JVM with a debugger, there is no timeout. Thread safe.
  *
  * @param nanosMax how long a run may take, in nanoseconds of real time during which the process is not suspended
  */
@@ -31,21 +33,40 @@ public record RunWatchdog(long nanosMax) {
      * @throws InterruptedException if the calling thread is interrupted; the run is then left behind
      */
     public <T> T run(Supplier<T> run) throws InterruptedException {
+        return run(run, () -> 0, "the run did not end");
+    }
+
+    /** The same, but the time begins again whenever a counter changes, which any thread must be able to read. */
+    public <T> T runWhileProgressing(Supplier<T> run, LongSupplier progress) throws InterruptedException {
+        return run(run, progress, "a call did not return");
+    }
+
+    private <T> T run(Supplier<T> run, LongSupplier progress, String failed) throws InterruptedException {
         FutureTask<T> task = new FutureTask<>(run::get);
         Thread thread = new Thread(task, "run");
         thread.setDaemon(true);
         thread.start();
+        long seen = 0;
         for (int part = 1; ; part++) {
             try {
                 return task.get(nanosMax / PARTS, TimeUnit.NANOSECONDS);
             } catch (ExecutionException failure) {
                 throw RunWatchdog.<RuntimeException>asItIs(failure.getCause());
             } catch (TimeoutException late) {
-                if (part == PARTS) {
-                    throw new EndlessRunException(nanosMax, thread.getStackTrace());
+                if (seen != progress.getAsLong()) {
+                    seen = progress.getAsLong();
+                    part = 0;
+                } else if (part == PARTS && !hasDebugger()) {
+                    throw new EndlessRunException(failed, nanosMax, thread.getStackTrace());
                 }
             }
         }
+    }
+
+    /** A debugger may suspend the run's thread alone. */
+    private static boolean hasDebugger() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(it -> it.startsWith("-agentlib:jdwp") || it.startsWith("-Xrunjdwp"));
     }
 
     /** The compiler takes the failure for an unchecked one, so that it can be thrown without a wrapper. */

@@ -450,4 +450,8 @@ public final class HistoryRecorder {
     private static String explanation(CheckResult result) {
         return result.conflict().map(Conflict::sentence).or(result::reason).orElse("");
     }
+
+    public Specification specification() {
+        return specification;
+    }
 }

@@ -4,6 +4,7 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.sim.application.HandlerCall;
 import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Defines the correct answers of the state machine under test. It receives the committed log and every answer that a
@@ -54,4 +55,9 @@ public interface Specification {
 
     /** A client got an answer to a read from a state that had applied the log up to {@code appliedIndex}. */
     void read(ClientOperation operation, long appliedIndex, Object answer);
+
+    /**
+     * Judges a state that no client can reach, by the queries of the run. An answer is null if the query has failed.
+     */
+    default void repeatQueries(long index, UnaryOperator<byte[]> state) {}
 }

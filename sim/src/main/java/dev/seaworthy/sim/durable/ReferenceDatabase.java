@@ -4,7 +4,9 @@ import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.ExecutionLog;
+import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.Mistake;
+import dev.seaworthy.sim.application.RemainingTimers;
 import dev.seaworthy.sim.application.StateDescription;
 import dev.seaworthy.sim.event.Sentence;
 import java.util.Comparator;
@@ -15,7 +17,7 @@ import java.util.TreeMap;
  * The instance that defines the right result and state of each command. It runs the newest code, commits after every
  * command, answers no client's query and never restarts. Not thread safe.
  */
-public final class ReferenceDatabase {
+public final class ReferenceDatabase implements RemainingTimers.Reference {
     private final Workspace workspace;
     private final ExecutionLog log;
     private final int recordBytes;
@@ -75,6 +77,50 @@ public final class ReferenceDatabase {
                 application.view(),
                 application.digest(),
                 false));
+    }
+
+    @Override
+    public void applyTwice(LogEntry entry) {
+        try {
+            database.machine().sync();
+            FileImage before = database.files();
+            apply(entry);
+            if (log.at(entry.index()) != null) {
+                workspace.onCopy(workspace.code().current(), before, twin -> repeat(entry, twin));
+            }
+        } catch (Exception e) {
+            workspace.reportFailure(e, "while the remaining timers fired");
+        }
+    }
+
+    private Void repeat(LogEntry entry, ScratchDatabase twin) throws Exception {
+        twin.apply(List.of(entry));
+        String calls = HandlerCall.difference(
+                twin.machine().takeCalls(entry.index()), log.at(entry.index()).calls());
+        String state = differenceAt(entry.index(), twin.machine().state());
+        if (!calls.isEmpty() || !state.isEmpty()) {
+            Mistake.NONDETERMINISTIC.report(
+                    workspace.sink(), RemainingTimers.TWIN, calls.isEmpty() ? " reached another state" + state : calls);
+        }
+        twin.reopen();
+        if (!isRight(twin.content())) {
+            Mistake.STATE_NOT_STORED.report(
+                    workspace.sink(),
+                    RemainingTimers.TWIN,
+                    " had another state after a restart",
+                    differenceAt(entry.index(), twin.machine().state()));
+        }
+        return null;
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        try {
+            return database.machine().query(query);
+        } catch (Exception e) {
+            workspace.reportFailure(e, "during a query");
+            return null;
+        }
     }
 
     private void recordState(long index) throws Exception {

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
@@ -95,11 +96,10 @@ public final class Workspace implements AutoCloseable {
         }
     }
 
-    /** An exception and where it was thrown, without this run's paths. */
+    /** Describes an exception without this run's paths, and makes it the cause of the violation that follows. */
     String describe(Throwable failure) {
-        StackTraceElement[] frames = failure.getStackTrace();
-        return failure.toString().replace(root.toString(), "TMP")
-                + (frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber());
+        sink.onThrown(failure);
+        return Stacks.describe(failure);
     }
 
     /** Reports an exception, with the parts of a {@link Sentence} that says when it was thrown. */

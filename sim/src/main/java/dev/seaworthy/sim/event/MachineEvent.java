@@ -2,6 +2,7 @@ package dev.seaworthy.sim.event;
 
 import dev.seaworthy.sim.event.Sentence.Name;
 import java.util.List;
+import java.util.Locale;
 
 /** A process or the clock of a machine starts, stops or changes. */
 public sealed interface MachineEvent extends NodeEvent {
@@ -129,8 +130,23 @@ public sealed interface MachineEvent extends NodeEvent {
         }
     }
 
-    /** The application fires a timer, or uses its database. */
-    record ApplicationStep(int node, String line) implements MachineEvent {}
+    /** A step above the protocol: of a server, a host, its storage or an application. */
+    record ApplicationStep(int node, String line) implements MachineEvent {
+        /** Production's code has reached a rare situation, in the calling thread. */
+        public static ApplicationStep ofProbe(int node, Enum<?> probe) {
+            return new ApplicationStep(
+                    node,
+                    "decides: " + probe.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Stacks.inProduction(2));
+        }
+    }
+
+    /** The process of a host starts. Each of its replicas has a {@link Started} of its own. */
+    record HostStarted(int node) implements MachineEvent {
+        @Override
+        public String line() {
+            return "starts";
+        }
+    }
 
     /** The replica's timer fires. */
     record TimerFired(int node) implements MachineEvent {

@@ -9,6 +9,7 @@ public sealed interface RunEvent
                 NodeEvent,
                 OperatorEvent,
                 RunEnded,
+                RunNote,
                 Violated,
                 WatchEvent {
     /** Where it happened: {@code n2} for a node, {@code c1} for a client, {@code net}, {@code fault}, {@code op}. */

@@ -15,10 +15,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Compares the catalog with a reference after each committed batch, and the outcomes that the operator gets with what
@@ -120,7 +122,16 @@ final class CatalogOracle implements CatalogChange.Monitor {
         TreeMap<Long, Entry> found = new TreeMap<>();
         placements.forEach(placement -> found.put(placement.groupId(), Entry.of(placement)));
         if (!found.equals(entries)) {
-            report("DIFFERS_FROM_REFERENCE", "the groups are ", found, " instead of ", entries);
+            long id = Stream.concat(found.keySet().stream(), entries.keySet().stream())
+                    .filter(it -> !Objects.equals(found.get(it), entries.get(it)))
+                    .findFirst()
+                    .orElseThrow();
+            report(
+                    "DIFFERS_FROM_REFERENCE",
+                    "group " + id + " is ",
+                    Objects.toString(found.get(id), "absent"),
+                    " instead of ",
+                    Objects.toString(entries.get(id), "absent"));
         }
         cluster.clients.catalog().onGroups(placements);
         placements.forEach(this::publish);
@@ -141,6 +152,10 @@ final class CatalogOracle implements CatalogChange.Monitor {
 
     private void execute(long viaNodeId, CatalogCommand command) {
         long groupId = command.groupId();
+        cluster.trace(
+                (int) viaNodeId,
+                GroupCatalog.GROUP_ID,
+                () -> "has its command '" + command.getClass().getSimpleName() + "' of group " + groupId + " executed");
         Entry current = entries.get(groupId);
         if (command instanceof CatalogCommand.Create create) {
             if (current == null

@@ -4,11 +4,9 @@ import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupHost;
-import dev.seaworthy.engine.group.HostObserver;
 import dev.seaworthy.engine.group.HostPorts;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.ReplicaId;
@@ -107,19 +105,8 @@ final class DrillOracle {
                     tasks,
                     () -> {});
         };
-        return new HostPorts(storage, new HostNetwork(cluster, process), applications, new HostObserver() {
-            @Override
-            public void onHalted(ReplicaId id, HaltCode code, String evidence) {
-                world.report(
-                        DISASTER,
-                        "REPLICA_HALTED",
-                        Sentence.node(process.machine.id),
-                        " halts group ",
-                        id.groupId(),
-                        ": ",
-                        evidence);
-            }
-        });
+        return new HostPorts(
+                storage, new HostNetwork(cluster, process), applications, new DrillObserver(cluster, process));
     }
 
     private Generation generation(long replicaId) {

@@ -53,7 +53,7 @@ final class DurableGroup implements AutoCloseable {
     }
 
     void fireRemainingTimers() {
-        RemainingTimers.fire(log, referenceIndex, reference::apply);
+        RemainingTimers.fire(log, referenceIndex, reference, group.history.specification::repeatQueries);
     }
 
     /** A replica has no result for a command that its database held when it started. */

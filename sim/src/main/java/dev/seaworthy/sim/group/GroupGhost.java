@@ -36,6 +36,7 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.HostStep;
 import dev.seaworthy.sim.server.oracle.LeadershipOracle;
 import dev.seaworthy.sim.world.Disturbances;
+import dev.seaworthy.sim.world.SeenStates;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     final long[] appliedIndexes;
 
     final Oracles oracles;
+    final SeenStates states;
     final boolean hasSessions;
 
     /** The limits of its application, if that is in memory and has sessions. */
@@ -141,6 +143,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         firstReplicaId = previous == null ? 0 : founders.voters().get(0).diskId();
         this.cluster = cluster;
         world = cluster.world();
+        states = new SeenStates(world.isTraced());
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];
         appliedIndexes = new long[replicas.length];
@@ -160,9 +163,10 @@ final class GroupGhost implements DurableView, ViolationSink {
         durable = code instanceof ApplicationCode.Durable onDisk
                 ? new DurableGroup(this, onDisk, draws, id == 1 ? RecordContract.recordBytesOf(world.scenario()) : 0)
                 : null;
-        reference =
-                code instanceof ApplicationCode.InMemory ? new ReferenceMachine(newStateMachine(), limits, this) : null;
-        executions = reference == null ? null : new ExecutionLog(history::onExecuted);
+        executions = code instanceof ApplicationCode.InMemory ? new ExecutionLog(history::onExecuted) : null;
+        reference = code instanceof ApplicationCode.InMemory
+                ? new ReferenceMachine(this::newStateMachine, limits, executions, this)
+                : null;
         leadership = new LeadershipOracle(
                 this, node -> cluster.host(node).process.replicas.get(id).appliedIndex());
         service = new GroupServiceOracle(cluster, this);
@@ -211,7 +215,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         if (reference == null) {
             history.onExecuted(entry, result);
         } else {
-            reference.apply(entry, executions);
+            reference.apply(entry);
         }
     }
 
@@ -244,7 +248,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         if (durable != null) {
             durable.fireRemainingTimers();
         } else if (reference != null) {
-            RemainingTimers.fire(executions, oracles.committedIndex(), entry -> reference.apply(entry, executions));
+            RemainingTimers.fire(executions, oracles.committedIndex(), reference, history.specification::repeatQueries);
         }
     }
 
@@ -382,6 +386,16 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     void trace(int node, Supplier<String> what) {
         cluster.trace(node, id, what);
+    }
+
+    @Override
+    public void onThrown(Throwable failure) {
+        world.onThrown(failure);
+    }
+
+    @Override
+    public String difference() {
+        return states.difference();
     }
 
     @Override

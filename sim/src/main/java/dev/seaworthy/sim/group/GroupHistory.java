@@ -88,7 +88,7 @@ final class GroupHistory {
 
     private final HostCluster cluster;
     private final GroupGhost group;
-    private final Specification specification;
+    final Specification specification;
     private final History.Builder history = History.builder();
     private final List<Invocation> recorded = new ArrayList<>();
     private final Map<List<Long>, Invocation> invocations = new LinkedHashMap<>();

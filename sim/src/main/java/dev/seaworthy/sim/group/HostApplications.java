@@ -59,6 +59,15 @@ final class HostApplications implements GroupApplication.Factory {
 
     @Override
     public GroupApplication open(ReplicaId id, Consumer<Runnable> tasks) {
+        try {
+            return openMonitored(id, tasks);
+        } catch (RuntimeException | Error e) {
+            world.onThrown(e);
+            throw e;
+        }
+    }
+
+    private GroupApplication openMonitored(ReplicaId id, Consumer<Runnable> tasks) {
         ReplicaMonitor replica = machine.process.replicas.get(id.groupId());
         GroupGhost group = replica.group;
         if (group.durable != null) {
@@ -87,6 +96,7 @@ final class HostApplications implements GroupApplication.Factory {
     private StateMachine monitored(StateMachine own, ReplicaMonitor replica) {
         MonitoredMachine monitored =
                 new MonitoredMachine(own, "n" + machine.id, replica.group).reportingCallsTo(world.probes()::onCalled);
+        replica.description = monitored::describe;
         if (cluster.subject.application() == null) {
             return monitored;
         }

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
+import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -14,6 +15,7 @@ import dev.seaworthy.sim.event.GroupEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.OperatorEvent;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.RunNote;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.group.served.AttemptMonitor;
 import dev.seaworthy.sim.group.served.ClientNetwork;
@@ -22,6 +24,7 @@ import dev.seaworthy.sim.group.served.ServedHosts;
 import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.narration.ReplicaWaits;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -38,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
@@ -227,6 +231,24 @@ public final class HostCluster implements Cluster, ServedHosts {
     }
 
     @Override
+    public void describeReplicas() {
+        for (SimHost host : hosts) {
+            for (long groupId : host.isUp() && host.process.host() != null ? groups.keySet() : List.<Long>of()) {
+                GroupStatus status = host.process.host().status(groupId);
+                emit(
+                        groupId,
+                        () -> status.replica() != null
+                                ? ReplicaWaits.of(status.replica(), status.appliedIndex())
+                                : new RunNote(
+                                        RunNote.Kind.REPLICA,
+                                        ("n" + host.id + " has no running replica: " + status.state() + " "
+                                                        + status.detail())
+                                                .strip()));
+            }
+        }
+    }
+
+    @Override
     public void fireRemainingTimers() {
         groups.values().forEach(GroupGhost::fireRemainingTimers);
     }
@@ -339,12 +361,13 @@ public final class HostCluster implements Cluster, ServedHosts {
 
     void emit(long groupId, Supplier<RunEvent> event) {
         if (world.isTraced()) {
-            world.emit(groupId == NO_GROUP ? event.get() : new GroupEvent(groupId, event.get()));
+            Optional.ofNullable(event.get())
+                    .ifPresent(it -> world.emit(groupId == NO_GROUP ? it : new GroupEvent(groupId, it)));
         }
     }
 
     void found(long groupId, Violated violated) {
-        if (world.found(violated, new GroupEvent(groupId, violated))) {
+        if (world.found(violated, it -> new GroupEvent(groupId, it))) {
             violatedGroupId = groupId;
         }
     }

@@ -24,6 +24,7 @@ import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.group.served.ClientPort;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -36,6 +37,7 @@ import dev.seaworthy.storage.group.GroupStorage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -295,19 +297,11 @@ final class HostProcess implements HostObserver {
     @Override
     public ReplicaObserver onOpening(HostStorage.Stored stored) {
         long groupId = stored.id().groupId();
-        cluster.trace(
-                machine.id,
-                groupId,
-                () -> ("opens " + MemberName.of(stored.id().member()) + ", " + stored.verdict() + " "
-                                + stored.evidence())
-                        .strip());
+        traceOpening(stored);
         machine.lifeCycle.onOpening(stored);
         ReplicaMonitor replica = new ReplicaMonitor(cluster, this, stored.id());
         replicas.put(groupId, replica);
-        if (stored.restored() != null) {
-            replica.onOpening(stored.restored());
-        }
-        return replica;
+        return stored.restored() == null ? ReplicaObserver.NONE : replica.onOpening(stored.restored());
     }
 
     @Override
@@ -344,5 +338,28 @@ final class HostProcess implements HostObserver {
     @Override
     public void onProbe(HostProbe probe) {
         world.probes().hit(probe);
+        world.emit(() -> MachineEvent.ApplicationStep.ofProbe(machine.id, probe));
+    }
+
+    void traceOpening(HostStorage.Stored stored) {
+        long groupId = stored.id().groupId();
+        cluster.trace(
+                machine.id,
+                groupId,
+                () -> ("opens " + MemberName.of(stored.id().member())
+                                + (stored.restored() == null
+                                        ? ""
+                                        : " with entries up to "
+                                                + stored.restored().lastIndex())
+                                + ", " + stored.verdict() + " " + stored.evidence())
+                        .strip());
+        if (stored.restored() != null) {
+            cluster.emit(
+                    groupId,
+                    () -> StoredEntries.started(
+                            machine.id,
+                            machine.disk.replica(stored.id()).log.withAllPayloads(stored.restored()),
+                            command -> Optional.empty()));
+        }
     }
 }

@@ -6,7 +6,6 @@ import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.catalog.CatalogBatch;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.ConfigurationChange;
 import dev.seaworthy.engine.core.DiskCondition;
@@ -32,26 +31,24 @@ import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.RecordedMachine;
+import dev.seaworthy.sim.application.StateDescription;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.event.MessageEvent;
-import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.service.DivergenceOracle;
-import dev.seaworthy.sim.service.StallOracle;
+import dev.seaworthy.sim.service.ProtocolMonitor;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Observes one replica in one process, and informs the oracles of its group. */
-final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
+/** Adds the checks of a host to those of the {@link ProtocolMonitor} of one replica in one process. */
+final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener {
     /** The state of a database is compared with its reference instead. */
     static final StateDigest NO_DIGEST = new StateDigest(0, 0);
 
@@ -71,6 +68,9 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     /** Null unless it runs a user's state machine in memory, with timers and events. */
     RecordedMachine recorded;
 
+    /** Null unless it runs a user's state machine in memory. */
+    Supplier<StateDescription> description;
+
     boolean mustThrow;
     boolean hasThrown;
 
@@ -79,16 +79,13 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     private final int node;
     private final Oracles oracles;
     private final StoredReplica stored;
-    private final StallOracle stalls;
+
     private final ProtocolTriggers triggers;
 
-    /** Null unless the run is traced. */
-    private final EventEmitter emitter;
-
+    private ProtocolMonitor protocol;
     private Replica replica;
     private boolean running;
     private boolean halted;
-    private boolean startedAsDiverged;
 
     private boolean transferring;
     private boolean diskFull;
@@ -107,8 +104,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         group = cluster.groupOf(id);
         oracles = group.oracles;
         stored = process.machine.disk.replica(id);
-        emitter = world.isTraced() ? new EventEmitter(node) : null;
-        stalls = new StallOracle(node, world.timeoutNanos(), group);
+
         turns = new TurnMonitor(this);
         triggers = new ProtocolTriggers(event -> {
             world.faults().onEvent(event, node);
@@ -140,13 +136,14 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         return stored.log.base() + 1;
     }
 
-    void onOpening(Restored restored) {
+    /** Returns the observer of the replica. */
+    ReplicaObserver onOpening(Restored restored) {
         running = true;
-        startedAsDiverged = restored.hardState().diverged();
-        triggers.onStarted(id.member(), restored.hardState());
+        protocol = new ProtocolMonitor(world, id.member(), restored.hardState(), this, group);
         group.onChange(node);
-        emit(() -> StoredEntries.started(node, stored.log.withAllPayloads(restored), command -> Optional.empty()));
+
         group.onOpening(node, stored, restored);
+        return protocol;
     }
 
     /** Null until the replica has been opened. */
@@ -154,8 +151,8 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         return replica == null ? null : replica.core();
     }
 
-    /** Null until it has been opened. */
-    Replica replica() {
+    @Override
+    public Replica replica() {
         return replica;
     }
 
@@ -196,28 +193,27 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     }
 
     @Override
-    public void onEffect(Effect effect) {
+    public boolean beforeEffect(Effect effect) {
         if (effect instanceof Effect.Halt) {
             // The host halts each replica that it stops. HostProcess judges the other halts.
             process.machine.lifeCycle.onChange(id.groupId(), () -> "stops " + MemberName.of(id.member()));
             end();
         }
-        if (!running) {
-            return;
+        if (running) {
+            noteEffect(effect);
         }
-        if (emitter != null && replica != null) {
-            trace(emitter.decided(effect, replica.core()));
-        }
-        beforeEffect(effect);
-        triggers.onEffect(effect);
-        oracles.onEffect(node, effect);
+        return running;
+    }
+
+    @Override
+    public void onEffect(Effect effect) {
         turns.onEffect(effect);
         if (effect instanceof Effect.AdvanceCommit && group.durable != null) {
             group.durable.onCommitted();
         }
     }
 
-    private void beforeEffect(Effect effect) {
+    private void noteEffect(Effect effect) {
         if (effect instanceof Effect.SaveHardState || effect instanceof Effect.TruncateLog) {
             awaitsDisk = true;
             group.onChange(node);
@@ -270,9 +266,9 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     @Override
     public void onAppended(LogEntry entry) {
         group.onActivity();
-        oracles.onAppended(node, entry);
+
         if (triggers.isLeading()) {
-            oracles.onLed(node, entry, process.localNanos());
+
             if (diskFull && entry.kind() == EntryKind.COMMAND) {
                 group.report(
                         "Progress",
@@ -310,12 +306,7 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
 
     @Override
     public void onSent(Message message) {
-        if (emitter != null) {
-            trace(emitter.sent(message));
-            trace(new MessageEvent.Queued(node, (int) message.to().nodeId(), HostNetwork.numberOf(message)));
-        }
-        oracles.onSent(node, message);
-        triggers.onSent(message);
+        emit(() -> new MessageEvent.Queued(node, (int) message.to().nodeId(), HostNetwork.numberOf(message)));
         if (message instanceof Message.InstallSnapshot chunk) {
             group.onChange((int) chunk.to().nodeId());
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
@@ -330,17 +321,13 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         cluster.timing.onSent(group, node, message);
     }
 
-    DivergenceOracle divergences() {
+    @Override
+    public DivergenceOracle divergences() {
         return group.service.model.divergences();
     }
 
     void checkForStall() {
-        stalls.onTurnEnded(replica, process.localNanos(), oracles.committedIndex());
-    }
-
-    @Override
-    public void onDivergence(Divergence found) {
-        divergences().onReported(found, core().configuration());
+        protocol.onTurnEnded();
     }
 
     @Override
@@ -360,25 +347,39 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     }
 
     @Override
+    public boolean beforeReceived(Message message) {
+        return running;
+    }
+
+    @Override
     public void onReceived(Message message) {
-        if (running) {
-            if (emitter != null) {
-                trace(new MessageEvent.Arrived(node, HostNetwork.numberOf(message)));
-                trace(emitter.received(message, replica.core()));
-            }
-            oracles.onReceived(node, message);
-            stalls.onReceived(message, core());
-            turns.onReceived(message);
-            group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
+        emit(() -> new MessageEvent.Arrived(node, HostNetwork.numberOf(message)));
+        turns.onReceived(message);
+        group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
+    }
+
+    @Override
+    public Oracles oracles() {
+        return oracles;
+    }
+
+    @Override
+    public ProtocolTriggers triggers() {
+        return triggers;
+    }
+
+    @Override
+    public StateDigest stateAt(long index) {
+        if (description != null) {
+            group.states.state(index, description);
         }
+        return state.digest();
     }
 
     @Override
     public void onRestored(SnapshotMeta snapshot) {
         appliedIndex = snapshot.last().index();
-        StateDigest digest = state.digest();
-        oracles.onRestored(node, snapshot, digest.high(), digest.low());
-        divergences().onRestored();
+
         turns.onRestored(snapshot);
         reportSessions();
     }
@@ -414,13 +415,16 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     public void onApplied(LogEntry entry, byte[] result) {
         appliedIndex = entry.index();
         group.appliedIndexes[node] = Math.max(group.appliedIndexes[node], appliedIndex);
-        emit(() -> new ProtocolEvent.Applied(node, entry.index()));
+
         group.onActivity();
-        divergences().onApplied(node, entry, startedAsDiverged);
+
         turns.onApplied(entry);
         reportSessions();
-        StateDigest digest = state.digest();
-        if (result != null && recorded != null) {
+    }
+
+    @Override
+    public byte[] resultOf(LogEntry entry, byte[] result, StateDigest digest) {
+        if (recorded != null) {
             Execution execution = new Execution(
                     entry,
                     result,
@@ -430,10 +434,11 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
                     process.machine.runsPreviousCode);
             group.ofReplicas.addOrCompare(node, execution, group);
         }
-        byte[] known = group.durable == null ? result : group.durable.resultOf(entry, result);
-        if (!oracles.onApplied(node, entry, known, digest.high(), digest.low())) {
-            return;
-        }
+        return group.durable == null ? result : group.durable.resultOf(entry, result);
+    }
+
+    @Override
+    public void onFirstApplied(LogEntry entry, byte[] result) {
         world.hash().add(id.groupId()).add(entry.term()).add(entry.payload());
         if (result != null) {
             group.leadership.executed(entry);
@@ -447,13 +452,8 @@ final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
         }
     }
 
-    private void trace(RunEvent event) {
-        if (event != null) {
-            emit(() -> event);
-        }
-    }
-
-    void emit(Supplier<RunEvent> event) {
+    @Override
+    public void emit(Supplier<RunEvent> event) {
         cluster.emit(group.id, event);
     }
 }

@@ -170,7 +170,7 @@ final class SimHost implements Node {
             startAfter(world.timeoutNanos());
             return;
         }
-        trace("starts");
+        world.emit(() -> new MachineEvent.HostStarted(id));
         world.disturbances().endSilently(id);
         process = started;
         started.start();

@@ -153,8 +153,7 @@ final class ApplicationDriver {
         if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit submit
                 && !cluster.malformedCommands().onCommitted(submit.sessionCommand())
                 && !execution.calls().isEmpty()) {
-            cluster.node(executingNode)
-                    .monitor()
+            new FirstExecutions(cluster, cluster.node(executingNode))
                     .onSessionCommand(
                             entry,
                             (SessionCommand.Execute) SessionCommand.decode(submit.sessionCommand()),
@@ -237,13 +236,12 @@ final class ApplicationDriver {
     void fireRemainingTimers() {
         long lastIndex = cluster.oracles().committedIndex();
         if (reference != null) {
-            RemainingTimers.fire(log, lastIndex, reference::apply);
+            RemainingTimers.fire(log, lastIndex, reference, cluster.recorder().specification()::repeatQueries);
         } else if (log.view().timers().size() > 0) {
             ReferenceMachine machine =
-                    new ReferenceMachine(cluster.subject().stateMachine(world.probes()), limits, world);
-            ExecutionLog replayed = new ExecutionLog(execution -> {});
-            log.between(0, lastIndex).forEach(execution -> machine.apply(execution.entry(), replayed));
-            RemainingTimers.fire(log, lastIndex, entry -> machine.apply(entry, log));
+                    new ReferenceMachine(() -> cluster.subject().stateMachine(world.probes()), limits, log, world);
+            log.between(0, lastIndex).forEach(execution -> machine.execute(execution.entry()));
+            RemainingTimers.fire(log, lastIndex, machine, cluster.recorder().specification()::repeatQueries);
         }
     }
 

@@ -24,6 +24,7 @@ import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.durable.JournaledStore;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.narration.ReplicaWaits;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
@@ -41,6 +42,7 @@ import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -73,6 +75,7 @@ public final class MemberCluster implements Cluster {
     private final ServedCluster served;
     private final ApplicationDriver application;
     private final List<SimNode> nodes = new ArrayList<>();
+    private final ArrayDeque<MemberDisaster.Frame> recentFrames = new ArrayDeque<>();
     private final Clients clients;
     private final LivenessOracle liveness;
 
@@ -81,6 +84,10 @@ public final class MemberCluster implements Cluster {
 
     /** The one that is about to strike, or that has led to this cluster; null for none. A run has at most one. */
     private MemberDisaster disaster;
+
+    // Those of the lost cluster.
+    private long earlierElections;
+    private long earlierOperations;
 
     private long frames;
     private boolean settled;
@@ -95,6 +102,9 @@ public final class MemberCluster implements Cluster {
         this(lost.world, lost.subject, lost.backingStores, cause.founders(), cause::newMember);
         disaster = cause;
         frames = lost.frames;
+        earlierElections = lost.oracles.elections();
+        earlierOperations = lost.served.clients().operations();
+        states = lost.states == null ? null : lost.states.forCluster(this);
         nodes.forEach(node -> node.continueAfter(lost.node(node.id())));
         served.clients().continueAfter(lost.served.clients());
     }
@@ -277,6 +287,13 @@ public final class MemberCluster implements Cluster {
     }
 
     @Override
+    public void describeReplicas() {
+        nodes.stream()
+                .filter(SimNode::isUp)
+                .forEach(node -> world.emit(ReplicaWaits.of(node.core().status(), node.appliedIndex())));
+    }
+
+    @Override
     public void fireRemainingTimers() {
         if (application != null) {
             application.fireRemainingTimers();
@@ -313,9 +330,11 @@ public final class MemberCluster implements Cluster {
             judged.accept(history.judgedHistory(), history.numbers());
         }
         return new Counts(
-                oracles.elections(),
+                earlierElections + oracles.elections(),
                 oracles.committedIndex(),
-                served == null ? judgement.operations() : served.clients().operations(),
+                served == null
+                        ? judgement.operations()
+                        : earlierOperations + served.clients().operations(),
                 judgement.unknownOperations(),
                 world.faults().counts());
     }
@@ -440,6 +459,11 @@ public final class MemberCluster implements Cluster {
     /** The number of a frame that is sent now. */
     long nextFrame() {
         return ++frames;
+    }
+
+    /** The last frames that were transmitted. */
+    ArrayDeque<MemberDisaster.Frame> recentFrames() {
+        return recentFrames;
     }
 
     /** What would survive on each disk if the power failed now. */

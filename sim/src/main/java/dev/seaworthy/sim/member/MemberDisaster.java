@@ -17,7 +17,9 @@ import dev.seaworthy.sim.server.InheritedLog;
 import dev.seaworthy.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,18 @@ import java.util.stream.LongStream;
  */
 final class MemberDisaster {
     private static final long REVISION_BUMP = 100;
+
+    /** A frame of the old cluster, which the new one gets as if its sender had returned. */
+    record Frame(int to, ByteBuffer bytes, long number) {
+        private static final int KEPT_MAX = 40;
+
+        void keepIn(ArrayDeque<Frame> recent) {
+            recent.add(this);
+            if (recent.size() > KEPT_MAX) {
+                recent.remove();
+            }
+        }
+    }
 
     private final MemberCluster old;
     private final World world;
@@ -79,9 +93,7 @@ final class MemberDisaster {
 
     /** Damaged files, and a database that is ahead of its log, are left to the sweeps of the real file formats. */
     private boolean hasUsableLog(SimNode node) {
-        long needed = Math.max(
-                1,
-                old.served().databases() == null ? 0 : old.served().databases().lastCommand());
+        long needed = node.isUp() ? Math.max(1, node.process().server().lastCommandOfDatabase()) : 0;
         return node.isUp()
                 && !node.storage().disk().files().hasDamagedBlock()
                 && !node.storage().disk().hasFlippedBits()
@@ -147,6 +159,13 @@ final class MemberDisaster {
         world.setCluster(cluster);
         install(cluster);
         cluster.start();
+        for (Frame frame : old.recentFrames()) {
+            world.after(draws.between(0, 2 * world.timeoutNanos()), () -> {
+                if (cluster.node(frame.to()).isUp()) {
+                    cluster.node(frame.to()).process().onFrame(frame.bytes(), /* damaged= */ false, frame.number());
+                }
+            });
+        }
     }
 
     /** Every machine gets a new disk. */

@@ -1,11 +1,9 @@
 package dev.seaworthy.sim.member;
 
-import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
@@ -15,30 +13,28 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.InitialMembersDigest;
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
-import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.sim.client.ClientRequest;
-import dev.seaworthy.sim.event.ClientEvent;
-import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
-import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.network.MessageIdentity;
 import dev.seaworthy.sim.oracle.ForkOracle;
+import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
-import dev.seaworthy.sim.server.oracle.ServerOracles;
 import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
-import dev.seaworthy.sim.service.StallOracle;
+import dev.seaworthy.sim.service.DivergenceOracle;
+import dev.seaworthy.sim.service.ProtocolMonitor;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 
-/** Observes one node's replica: informs the oracles, fires the triggers of faults, and notifies the listener. */
-final class NodeMonitor implements ReplicaObserver {
+/** Adds the checks of a member to those of its {@link ProtocolMonitor}. */
+final class NodeMonitor implements ProtocolMonitor.Owner {
     private static final int TURNS_PER_FORK = 127;
 
     private final SimNode node;
@@ -46,11 +42,10 @@ final class NodeMonitor implements ReplicaObserver {
     private final MemberCluster cluster;
     private long restoredNanos = -1;
     private final MessageIdentity identity = new MessageIdentity();
-    private final EventEmitter emitter;
+
     private final ProtocolTriggers triggers = new ProtocolTriggers(this::onEvent);
     private ArrivedFrames arrived;
-    private StallOracle stalls;
-    private boolean startedAsDiverged;
+    private ProtocolMonitor protocol;
 
     /** Null if causes are not judged. */
     private ProtocolConformanceOracles conformance;
@@ -80,11 +75,10 @@ final class NodeMonitor implements ReplicaObserver {
         this.node = node;
         this.cluster = cluster;
         world = cluster.world();
-        emitter = new EventEmitter(node.id());
     }
 
-    /** A process starts with what its disk holds. */
-    void started(Restored restored, ReplicaOptions replica) {
+    /** A process starts with what its disk holds. Returns the observer of its replica. */
+    ReplicaObserver started(Restored restored, ReplicaOptions replica) {
         CoreOptions options = replica.core();
         conformance = cluster.judgesCauses()
                 ? new ProtocolConformanceOracles(cluster.oracles(), options, node.localNow())
@@ -102,10 +96,61 @@ final class NodeMonitor implements ReplicaObserver {
                     "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");
         }
         arrived = new ArrivedFrames(world, node.id());
-        stalls = new StallOracle(node.id(), world.timeoutNanos(), world);
-        startedAsDiverged = restored.hardState().diverged();
-        emitter.started();
-        triggers.onStarted(node.member(), restored.hardState());
+        protocol = new ProtocolMonitor(world, node.member(), restored.hardState(), this, world);
+        return protocol;
+    }
+
+    @Override
+    public Oracles oracles() {
+        return cluster.oracles();
+    }
+
+    @Override
+    public DivergenceOracle divergences() {
+        return cluster.service().divergences();
+    }
+
+    @Override
+    public ProtocolTriggers triggers() {
+        return triggers;
+    }
+
+    @Override
+    public Replica replica() {
+        return node.replica();
+    }
+
+    @Override
+    public void emit(Supplier<RunEvent> event) {
+        world.emit(event);
+    }
+
+    @Override
+    public StateDigest stateAt(long index) {
+        world.states().state(index, node.process().machine()::describe);
+        return node.process().stateDigest();
+    }
+
+    @Override
+    public boolean beforeEffect(Effect effect) {
+        // The cause of such a halt has been reported, without the temporary paths that its evidence may hold.
+        return !(effect instanceof Effect.Halt && node.hasDatabase() && world.violation() != null);
+    }
+
+    @Override
+    public boolean beforeReceived(Message message) {
+        if (world.isTraced()) {
+            arrived.onReceived(message);
+        }
+        return true;
+    }
+
+    @Override
+    public byte[] resultOf(LogEntry entry, byte[] result, StateDigest state) {
+        if (cluster.served() != null && cluster.served().databases() != null) {
+            return cluster.served().databases().resultOf(entry.index(), result);
+        }
+        return node.application() == null ? result : node.application().onApplied(entry, result, state);
     }
 
     private int snapshotRequestsMax() {
@@ -204,7 +249,7 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     void turnEnded() {
-        stalls.onTurnEnded(node.replica(), node.localNow(), cluster.oracles().committedIndex());
+        protocol.onTurnEnded();
         if (unconfirmedReads > 0) {
             world.outcomes()
                     .followersWaited(
@@ -229,11 +274,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onEffect(Effect effect) {
-        if (effect instanceof Effect.Halt && node.hasDatabase() && world.violation() != null) {
-            // The cause has been reported without the temporary paths that this evidence may hold.
-            return;
-        }
-        cluster.oracles().onEffect(node.id(), effect);
+
         if (effect instanceof Effect.InstallSnapshot install) {
             installed(install.snapshot());
         } else if (effect instanceof Effect.ChangeRole change) {
@@ -243,13 +284,7 @@ final class NodeMonitor implements ReplicaObserver {
         } else if (effect instanceof Effect.Halt halt && halt.code() == HaltCode.DIVERGED) {
             node.onDiverged();
         }
-        triggers.onEffect(effect);
-        if (world.isTraced()) {
-            RunEvent event = emitter.decided(effect, node.core());
-            if (event != null) {
-                world.emit(event);
-            }
-        }
+
         if (conformance != null) {
             conformance.onEffect(effect);
         }
@@ -271,18 +306,14 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onAppended(LogEntry entry) {
         cluster.proposals().appended(entry);
-        cluster.oracles().onAppended(node.id(), entry);
-        if (triggers.isLeading()) {
-            cluster.oracles().onLed(node.id(), entry, node.localNow());
-            if (cluster.application() != null) {
-                cluster.application().onLeaderAppended(node, entry);
-            }
+        if (triggers.isLeading() && cluster.application() != null) {
+            cluster.application().onLeaderAppended(node, entry);
         }
     }
 
     @Override
     public void onSent(Message message) {
-        cluster.oracles().onSent(node.id(), message);
+
         message.deliverTo(identity);
         rare = message instanceof Message.AppendEntriesReply reply
                 ? !reply.success()
@@ -292,40 +323,27 @@ final class NodeMonitor implements ReplicaObserver {
         if (message instanceof Message.ReadIndex ask && cluster.served() != null) {
             world.outcomes().confirmationAsked(node.id(), ask.sequence(), world.now());
         }
-        triggers.onSent(message);
-        if (world.isTraced()) {
-            world.emit(emitter.sent(message));
-        }
     }
 
     @Override
     public void onReceived(Message message) {
         heardNanos = world.now();
-        stalls.onReceived(message, node.core());
+
         if (message instanceof Message.ReadIndex && triggers.isLeading()) {
             unconfirmedNanos = unconfirmedReads == 0 ? world.now() : unconfirmedNanos;
             unconfirmedReads++;
         } else if (message instanceof Message.ReadIndexReply reply && cluster.served() != null) {
             world.outcomes().confirmationArrived(node.id(), reply.sequence(), world.now());
         }
-        cluster.oracles().onReceived(node.id(), message);
+
         if (conformance != null) {
             conformance.onReceived(message);
-        }
-        if (world.isTraced()) {
-            arrived.onReceived(message);
-            world.emit(emitter.received(message, node.core()));
         }
     }
 
     /** An undamaged frame reaches the process, which handles frames in the order of their arrival. */
     void onFrame(long number, ByteBuffer frame) {
         arrived.add(number, frame);
-    }
-
-    @Override
-    public void onDivergence(Divergence found) {
-        cluster.service().divergences().onReported(found, node.core().configuration());
     }
 
     @Override
@@ -342,7 +360,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onSnapshotCaptured(EntryId last) {
-        world.emit(() -> new ProtocolEvent.SnapshotTaken(node.id(), last.index()));
+
         if (snapshotSchedule != null) {
             snapshotSchedule.captured();
         }
@@ -355,12 +373,6 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
-        cluster.service().divergences().onRestored();
-        world.emit(() ->
-                new ProtocolEvent.SnapshotRestored(node.id(), snapshot.last().index()));
-        StateDigest state = node.process().stateDigest();
-        world.states().state(snapshot.last().index(), node.process().machine()::describe);
-        cluster.oracles().onRestored(node.id(), snapshot, state.high(), state.low());
         if (snapshotSchedule != null) {
             snapshotSchedule.restored(snapshot.bytes());
         }
@@ -376,17 +388,6 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
-        cluster.service().divergences().onApplied(node.id(), entry, startedAsDiverged);
-        StateDigest state = node.process().stateDigest();
-        world.states().state(entry.index(), node.process().machine()::describe);
-        byte[] known = node.application() == null || result == null
-                ? result
-                : node.application().onApplied(entry, result, state);
-        if (result != null && cluster.served() != null && cluster.served().databases() != null) {
-            known = cluster.served().databases().resultOf(entry.index(), result);
-        }
-        boolean first = cluster.oracles().onApplied(node.id(), entry, known, state.high(), state.low());
-        world.emit(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         if (node.hasDatabase()) {
             world.outcomes()
                     .appliedOnDisk(node.id(), entry.index(), cluster.oracles().committedIndex(), world.now());
@@ -398,31 +399,11 @@ final class NodeMonitor implements ReplicaObserver {
         if (snapshotDemand != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());
         }
-        if (cluster.application() != null) {
-            // Its driver informs the history.
-            return;
-        }
-        if (first && result != null && cluster.malformedCommands().onCommitted(entry.payload())) {
-            // For the specification it does not exist, so any effect on the state shows in later answers.
-            if (cluster.served() != null) {
-                cluster.served().oracles().skipped(entry);
-            }
-            return;
-        }
-        if (first && cluster.served() != null) {
-            firstServed(entry, known);
-        } else if (first && result != null) {
-            firstApplied(entry, result);
-        }
     }
 
-    private void firstServed(LogEntry entry, byte[] result) {
-        ServerOracles oracles = cluster.served().oracles();
-        if (result != null) {
-            oracles.executed(entry, result, node.process().server().store());
-        } else if (entry.kind() == EntryKind.CONFIGURATION) {
-            oracles.configured(entry.index(), cluster.oracles().configurationAt(entry.index()));
-        }
+    @Override
+    public void onFirstApplied(LogEntry entry, byte[] result) {
+        new FirstExecutions(cluster, node).onApplied(entry, result);
     }
 
     private void reportSessions() {
@@ -435,32 +416,6 @@ final class NodeMonitor implements ReplicaObserver {
                         node.process().stateMachine().sessions(),
                         node.process().stateMachine().resultBytes(),
                         world.scenario().sessions());
-    }
-
-    /** The first replica to apply an entry determines the entry's effect in the clients' history. */
-    private void firstApplied(LogEntry entry, byte[] result) {
-        if (world.scenario().sessions() == null) {
-            ClientRequest request = cluster.proposals().of(entry);
-            reportExecuted(request.client(), request.operation(), entry.index());
-            cluster.recorder().timed(entry.index(), entry.timeNanos());
-            cluster.recorder().executed(entry.index(), request, result);
-        } else if (node.process().machine().lastExecuted() == entry.index()
-                && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
-            onSessionCommand(entry, command, result);
-        }
-    }
-
-    /** The command of a session has reached a state machine for the first time. */
-    void onSessionCommand(LogEntry entry, SessionCommand.Execute command, byte[] result) {
-        cluster.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
-        int client = cluster.recorder().executed(entry.index(), command.clientId(), command.sequence());
-        reportExecuted(client, cluster.recorder().operationOf(command.clientId(), command.sequence()), entry.index());
-        cluster.recorder().timed(entry.index(), entry.timeNanos());
-        cluster.recorder().carriedOut(entry.index(), command, result);
-    }
-
-    private void reportExecuted(int client, long operation, long index) {
-        world.emit(() -> new ClientEvent.Executed(client, operation, node.id(), index));
     }
 
     private void onEvent(TriggerEvent event) {

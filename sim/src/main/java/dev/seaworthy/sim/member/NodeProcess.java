@@ -16,6 +16,7 @@ import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.ShutdownSequence;
@@ -136,15 +137,14 @@ final class NodeProcess {
             capabilities |= node.application().hosted().capabilities();
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);
-        node.monitor().started(restored, options);
+        ReplicaObserver observer = node.monitor().started(restored, options);
         if (core == null && node.application() == null && node.isNewest()) {
             // As a RaftNode: it has the features that the monitor was told of, but does not announce them as bits.
             options = cluster.options(node.member(), incarnation, node.capabilities());
             extensions = List.of(FeatureNegotiator.withApplicationBits());
         }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
-        Ports ports =
-                new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, node.monitor());
+        Ports ports = new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, observer);
         replica = new Replica(options, ports, restored, extensions);
     }
 

@@ -113,6 +113,7 @@ final class NodeTransport implements Transport {
 
     private int transmit(int to, Outgoing outgoing) {
         ByteBuffer frame = outgoing.parts()[0];
+        new MemberDisaster.Frame(to, frame.duplicate(), outgoing.number()).keepIn(cluster.recentFrames());
         // What a transport in production learns about the sender from the handshake or the envelope.
         int capabilities = process.capabilities();
         int required = process.requiredCapabilities();

@@ -86,4 +86,8 @@ final class ProtocolStates {
         }
         return bits;
     }
+
+    ProtocolStates forCluster(MemberCluster next) {
+        return new ProtocolStates(next, reached);
+    }
 }

@@ -179,6 +179,7 @@ final class SimNode implements Node {
             process = new NodeProcess(this, cluster, incarnation);
             process.restore(restored);
         } catch (StoreException | IllegalArgumentException | BackingStoreException e) {
+            world.onThrown(e);
             world.report(
                     "Recovery", "CANNOT_START", node(id), " cannot start from the data on its disk: ", e.getMessage());
             return;

@@ -36,7 +36,7 @@ record FailureParts(
         Event step = deed == null ? null : beginning(recording, deed);
         String place = deed == null ? "" : deed.place();
         ThrownException thrown = violation.violated().thrown();
-        if (thrown != null) {
+        if (thrown != null && isCrash) {
             String words = thrown.type() + (thrown.message().isEmpty() ? "" : ": " + thrown.message());
             String rule = rule(thrown.type(), thrown.message(), thrown.frames());
             return new FailureParts(place, step, deed, rule, thrown.message(), words, sorted(thrown.frames()));

@@ -8,6 +8,8 @@ final class Glossary {
     private static final TreeMap<String, String> ALL = ofPairs(
             "AsSpecified",
             "every answer matches what the specification gives at that point of the log",
+            "ProcessIndependence",
+            "a state machine does the same in every JVM",
             "Admission",
             "a server holds no more calls than its limits allow, and counts none that has ended",
             "Authorization",

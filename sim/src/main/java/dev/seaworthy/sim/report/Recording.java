@@ -55,7 +55,7 @@ public record Recording(
                 MachineEvent.DiskReplaced.class,
                 MachineEvent.Paused.class,
                 ProtocolEvent.Halted.class),
-        STARTED("started", MachineEvent.Started.class, MachineEvent.Resumed.class),
+        STARTED("started", MachineEvent.Started.class, MachineEvent.HostStarted.class, MachineEvent.Resumed.class),
         FAULT("fault", FaultEvent.class),
         BEGINS("begins", ClientEvent.OperationBegun.class),
         ENDS("ends", ClientEvent.OperationEnded.class),

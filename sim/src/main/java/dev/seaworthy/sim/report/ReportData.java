@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Writes the data that the page's scripts draw. The JSON is compact rather than self-describing, because there may be
@@ -74,6 +75,7 @@ final class ReportData {
         json.name("heal").value(subject.healNanos());
         json.name("brokenAt").value(findings.violation().map(Violation::atNanos).orElse(-1L));
         events();
+        lineNumbers();
         flights();
         changes();
         operations();
@@ -240,5 +242,17 @@ final class ReportData {
 
     private static int numberOf(String text, LinkedHashMap<String, Integer> known) {
         return known.computeIfAbsent(text, first -> known.size());
+    }
+
+    /** For each event, by how much its number in the timeline exceeds that of the event before. */
+    private void lineNumbers() {
+        int[] numbers = new int[recording.events().size() + 1];
+        for (int i = 0; i < recording.run().size(); i++) {
+            numbers[recording.numbers().get(i) + 1] = recording.run().get(i).number();
+        }
+        numbers[0] = 0;
+        json.name("lines").beginArray();
+        IntStream.range(1, numbers.length).forEach(i -> json.value(numbers[i] - numbers[i - 1]));
+        json.endArray();
     }
 }

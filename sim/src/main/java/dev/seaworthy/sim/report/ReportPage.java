@@ -9,6 +9,7 @@ import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.shrink.FaultNecessity;
+import dev.seaworthy.sim.story.Evidence;
 import dev.seaworthy.sim.story.RecentCalls;
 import dev.seaworthy.sim.story.Story;
 import dev.seaworthy.sim.story.TracedRun;
@@ -93,6 +94,7 @@ public final class ReportPage {
         parts.put("headline", PageTemplate.escape(VerdictFacts.headline(recording, findings)));
         parts.put("facts", VerdictFacts.rows(recording, findings, conflict));
         parts.put("calls", calls(listsCalls ? RecentCalls.of(run) : List.of()));
+        parts.put("evidence", evidence(Evidence.of(run)));
         parts.put("story", story(steps, findings));
         parts.put("faults", faults(findings));
         parts.put("taken", removedFaults(findings));
@@ -160,6 +162,13 @@ public final class ReportPage {
                                 "",
                                 "<section class=\"calls\" aria-label=\"The last calls\"><h2>The last calls</h2><ul>\n",
                                 "</ul></section>\n"));
+    }
+
+    private static String evidence(List<Evidence> sections) {
+        return sections.stream()
+                .map(it -> "<details class=\"evidence\"><summary>" + PageTemplate.escape(it.title()) + "</summary><pre>"
+                        + PageTemplate.escape(String.join("\n", it.lines())) + "</pre></details>\n")
+                .collect(Collectors.joining());
     }
 
     private static String story(List<Story.Step> steps, RunFindings findings) {

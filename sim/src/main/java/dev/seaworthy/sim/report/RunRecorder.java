@@ -65,8 +65,10 @@ public final class RunRecorder implements RunSink {
         received.add(new Timed(atNanos, event));
     }
 
-    private void record(long atNanos, RunEvent event) {
-        run.add(new Timed(atNanos, event));
+    private void record(Timed timed) {
+        long atNanos = timed.atNanos();
+        RunEvent event = timed.event();
+        run.add(timed);
         numbers.add(-1);
         if (event instanceof Violated violated) {
             verdicts.add(new Verdict(atNanos, violated, run.size() - 1, events.size()));
@@ -85,7 +87,7 @@ public final class RunRecorder implements RunSink {
 
     /** The recording of the run. */
     public Recording recording() {
-        GroupView.of(received).forEach(timed -> record(timed.atNanos(), timed.event()));
+        GroupView.of(received).forEach(this::record);
         received.clear();
         showVerdicts();
         int[] deedNumbers = new int[recorded.length];
@@ -177,6 +179,8 @@ public final class RunRecorder implements RunSink {
             change(event, "down", 0L);
         } else if (event instanceof MachineEvent.DiskReplaced) {
             change(event, "wiped");
+        } else if (event instanceof MachineEvent.HostStarted) {
+            change(event, "up");
         } else if (event instanceof MachineEvent.Paused) {
             change(event, "paused");
         } else if (event instanceof MachineEvent.Resumed) {

@@ -30,7 +30,7 @@ final class VerdictFacts {
         if (!failure.rule().isEmpty()) {
             return failure.place() + " halted at " + Story.millis(violation.atNanos()) + " ms: " + failure.rule();
         }
-        String story = violation.story();
+        String story = Story.headline(violation);
         // Names such as n1 and c2 keep their small letter.
         boolean beginsWithName = story.length() > 1 && Character.isDigit(story.charAt(1));
         return beginsWithName || story.isEmpty()
@@ -75,7 +75,8 @@ final class VerdictFacts {
                     .findFirst()
                     .ifPresent(seen -> row(rows, "reported just before", PageTemplate.escape(seen.what())));
         }
-        if (!failure.evidence().isEmpty() && !failure.rule().isEmpty()) {
+        if (!failure.evidence().isEmpty()
+                && (!failure.rule().isEmpty() || !Story.headline(violation).equals(violation.story()))) {
             row(rows, "evidence", PageTemplate.escape(failure.evidence()));
         }
         if (!failure.thrown().isEmpty()) {

@@ -158,6 +158,9 @@ public final class Departures {
 
     private void server(ServerSpec server, ServerSpec plain) {
         words.add("clients call a server");
+        if (server.clusterIdChangeNanos() != null) {
+            words.add("replies name another cluster from " + server.clusterIdChangeNanos() / 1_000_000 + " ms on");
+        }
         if (!server.limits().equals(plain.limits())) {
             words.add("the server has other limits");
         }

@@ -129,7 +129,10 @@ final class JsonErrorFormatter {
             return "found '" + format.getValue() + "', expected " + expected(format.getTargetType());
         }
         if (exception instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
-            return "expected " + expected(mismatch.getTargetType());
+            return "expected " + expected(mismatch.getTargetType())
+                    + (path(mismatch.getPath()).contains("Nanos")
+                            ? ", or a duration in ns, us, ms or s, such as \"300ms\""
+                            : "");
         }
         return "this is not a valid value here";
     }

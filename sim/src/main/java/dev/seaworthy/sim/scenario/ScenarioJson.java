@@ -31,7 +31,8 @@ import java.nio.file.Path;
  * Reads and writes scenarios as JSON, with the fields named and ordered as in the records, and one fault per line.
  * Reading is strict, so that a mistake in a handwritten scenario is reported rather than run: an unknown, missing or
  * duplicate field, a wrong type and an unknown value are errors. Only the fields that {@code docs/scenario.schema.json}
- * does not require may be absent.
+ * does not require may be absent; most have a default. A field with {@code Nanos} in its name also takes a duration
+ * such as {@code "300ms"}.
  *
  * <p>Scenarios of older formats are read just as strictly and keep their meaning.
  *
@@ -137,12 +138,16 @@ public final class ScenarioJson {
         String json = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         try {
             int format = format(json, source);
-            if (format == Scenario.FORMAT) {
+            if (!(MAPPER.readTree(json) instanceof ObjectNode tree)) {
+                // Fails, and names what was expected.
                 return MAPPER.readValue(json, Scenario.class);
             }
-            ObjectNode older = MAPPER.readValue(json, ObjectNode.class);
-            ScenarioUpgrade.upgrade(older, format);
-            return MAPPER.treeToValue(older, Scenario.class);
+            if (format == Scenario.FORMAT) {
+                ScenarioDefaults.complete(tree, MAPPER);
+            } else {
+                ScenarioUpgrade.upgrade(tree, format);
+            }
+            return MAPPER.readValue(tree.toString(), Scenario.class);
         } catch (JsonProcessingException e) {
             throw exception(source, JsonErrorFormatter.place(e, json, MAPPER), JsonErrorFormatter.describe(e), e);
         } catch (IOException e) {
@@ -181,7 +186,7 @@ public final class ScenarioJson {
 
     /**
      * Finds the format version before the scenario is parsed, because scenarios of other versions have other fields.
-     * Text without a version is treated as the newest format, whose parser then rejects it.
+     * Text without a version is treated as the newest format.
      */
     private static int format(String json, String source) throws IOException {
         try (JsonParser parser = MAPPER.createParser(json)) {

@@ -12,7 +12,9 @@ import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.ClientEvent;
+import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.server.oracle.CallFormatter;
 import dev.seaworthy.sim.server.oracle.CallRecord;
 import dev.seaworthy.sim.server.oracle.CallRecord.Origin;
@@ -193,6 +195,10 @@ public final class RemoteCall<R> {
     private final class ServerEnd implements CallListener<R> {
         @Override
         public void onOutcome(Outcome<R> outcome, boolean reserved) {
+            world.emit(() -> new MachineEvent.ApplicationStep(
+                    server.node(),
+                    "ends " + record.describe() + ": " + CallFormatter.of(outcome)
+                            + Stacks.inProduction(CallFormatter.CLASSES_MAX)));
             server.oracle().ended(record, outcome, reserved);
             server.checkBackup(outcome);
             if (!reserved) {

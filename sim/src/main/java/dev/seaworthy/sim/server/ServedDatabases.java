@@ -66,11 +66,6 @@ public final class ServedDatabases {
         return Arrays.equals(states.get(database.lastCommand()), stateOf(database.application(), count));
     }
 
-    /** The last command that any database has had. */
-    public long lastCommand() {
-        return reachedIndex;
-    }
-
     /** The count after the last committed command that any database has had. */
     public long count() {
         return ByteBuffer.wrap(counter.query(new byte[0])).getLong();

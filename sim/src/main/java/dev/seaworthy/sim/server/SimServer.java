@@ -20,10 +20,13 @@ import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
 import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.port.Workers;
+import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
+import dev.seaworthy.sim.server.oracle.CallFormatter;
 import dev.seaworthy.sim.server.oracle.ClusterListenerOracle;
 import dev.seaworthy.sim.server.oracle.ProcessOracle;
 import java.util.ArrayList;
@@ -134,6 +137,15 @@ public final class SimServer {
     /** The current state of the store. */
     public StoreView store() {
         return machine.store().view();
+    }
+
+    /** 0 without a database, and {@link Long#MAX_VALUE} while that is being replaced. */
+    public long lastCommandOfDatabase() {
+        return database == null
+                ? 0
+                : Optional.ofNullable(database.application().database())
+                        .map(it -> it.lastCommand())
+                        .orElse(Long.MAX_VALUE);
     }
 
     /** The state machine of the process. */
@@ -298,6 +310,9 @@ public final class SimServer {
 
         @Override
         public void onProposing(byte[] command) {
+            world.emit(() -> new MachineEvent.ApplicationStep(
+                    node,
+                    "proposes " + CallFormatter.ofCommand(command) + Stacks.inProduction(CallFormatter.CLASSES_MAX)));
             world.oracles().proposals().proposed(node, command, store());
         }
 
@@ -329,6 +344,7 @@ public final class SimServer {
         @Override
         public void onProbe(ServerProbe probe) {
             world.probes().hit(probe);
+            world.emit(() -> MachineEvent.ApplicationStep.ofProbe(node, probe));
             if (probe == ServerProbe.COMMAND_NEEDS_ANOTHER_STEP) {
                 oracle.commandLeftIncomplete();
                 if (world.spec().stress() != null

@@ -35,7 +35,11 @@ final class EventFormatter {
     static {
         on(MachineEvent.Crashed.class, BLOW, EventFormatter::crashed);
         on(MachineEvent.StartRefused.class, BLOW, e -> sentence("refused to start: ", e.reason()));
-        on(OperatorEvent.HostsStep.class, TURN, e -> sentence(e.line()));
+        register(
+                OperatorEvent.HostsStep.class,
+                e -> new WeightedSentence(e.line().startsWith("the step") ? BLOW : TURN, sentence(e.line())));
+        on(MachineEvent.ShutdownBegun.class, BLOW, e -> sentence("began to shut down"));
+        on(DiskEvent.Failed.class, BLOW, e -> sentence("had its storage fail: ", e.evidence()));
         on(MachineEvent.Killed.class, BLOW, e -> sentence("was killed"));
         on(MachineEvent.Paused.class, BLOW, e -> sentence("was paused"));
         on(MachineEvent.Suspended.class, BLOW, e -> sentence("was suspended, and its clock stopped"));
@@ -157,8 +161,12 @@ final class EventFormatter {
 
     /** The clause for an event; null if the event is irrelevant to a story. */
     static Clause of(TracedRun.Timed timed, int number) {
-        Function<RunEvent, WeightedSentence> form =
-                timed.atNanos() == 0 ? null : FORMS.get(timed.event().getClass());
+        Function<RunEvent, WeightedSentence> form = timed.atNanos() == 0
+                        && (timed.event() instanceof MachineEvent.Started
+                                || timed.event() instanceof ProtocolEvent
+                                || timed.event() instanceof OperatorEvent.HostsStep)
+                ? null
+                : FORMS.get(timed.event().getClass());
         WeightedSentence formatted = form == null ? null : form.apply(timed.event());
         return formatted == null
                 ? null
@@ -265,7 +273,7 @@ final class EventFormatter {
                         TURN + 30, sentence(did, " though " + e.count().past()));
     }
 
-    /** Faults that affect a machine are visible in its own events; the others are described here. */
+    /** Some faults are always visible in the events of their machine; all others are described here. */
     private static WeightedSentence fault(FaultEvent.Struck fault, boolean begins) {
         Sentence where = fault.victim().isEmpty() ? sentence() : sentence(" at ", victim(fault));
         if (fault.kind().equals("partition")) {
@@ -295,12 +303,16 @@ final class EventFormatter {
             case "read_only" -> "a time without writes";
             case "lull" -> "a calm period";
             case "stale" -> "redelivery of old messages";
-            default -> null;
+            case "crash", "kill", "pause", "suspend", "wipe", "clock_jump" -> null;
+            case "upgrade" -> begins ? "an upgrade" : null;
+            case "reboot" -> begins ? "a reboot" : null;
+            default -> "the fault '" + fault.kind().replace('_', ' ') + "'";
         };
         return what == null
                 ? null
                 : new WeightedSentence(
-                        !begins && isEnvironmentFault ? TURN + 10 : BLOW, sentence(what, where, state(begins)));
+                        !begins && (isEnvironmentFault || what.endsWith("'")) ? TURN + 10 : BLOW,
+                        sentence(what, where, state(begins)));
     }
 
     private static Object victim(FaultEvent.Struck fault) {

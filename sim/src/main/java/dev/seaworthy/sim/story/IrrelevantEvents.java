@@ -22,20 +22,17 @@ import java.util.TreeSet;
  * contest for votes, since naming the leader is enough. For a single run.
  */
 final class IrrelevantEvents {
-    /** Properties that are broken by what replicas commit, answer or store once there is a leader. */
-    private static final List<String> NOT_ABOUT_VOTES = List.of(
-            "DurableOnQuorum",
-            "ExactlyOnce",
-            "Membership",
-            "MinIndex",
-            "PersistBeforeSend",
-            "ReadIndex",
-            "SessionsBounded",
-            "Snapshot",
-            "SnapshotIsReplay");
-
-    /** An exception: this promise is a vote. */
-    private static final String ABOUT_A_VOTE = "VOTE_NOT_DURABLE";
+    /** Properties that an election which has been won can break. */
+    private static final List<String> ABOUT_VOTES = List.of(
+            "ElectionSafety",
+            "ElectedByQuorum",
+            "TermIsMonotonic",
+            "LeaderCompleteness",
+            "LogMatching",
+            "StateMachineSafety",
+            "Campaign",
+            "Transfer",
+            "Failover");
 
     /** Parts of the codes of failures in which snapshots have a part. */
     private static final List<String> ABOUT_SNAPSHOTS =
@@ -57,8 +54,8 @@ final class IrrelevantEvents {
                 follow(harmed, event);
             }
         }
-        if (NOT_ABOUT_VOTES.contains(violation.property())) {
-            leaveContestsOut(all, violation.violated().code().equals(ABOUT_A_VOTE));
+        if (!ABOUT_VOTES.contains(violation.property()) && !violation.property().contains("Vote")) {
+            leaveContestsOut(all, violation.violated().code().contains("VOTE"), Evidence.isAboutWaiting(violation));
         }
         boolean isAboutSnapshots = isAboutSnapshots(violation.violated());
         for (int i = 0; i < all.size(); i++) {
@@ -89,7 +86,12 @@ final class IrrelevantEvents {
         return event instanceof LogCompacted compacted ? compacted.node() + " " + compacted.snapshot() : null;
     }
 
-    private void leaveContestsOut(List<TracedRun.Timed> all, boolean areVotesOfInterest) {
+    private void leaveContestsOut(List<TracedRun.Timed> all, boolean areVotesOfInterest, boolean waits) {
+        // An election that has found no winner may be why the cluster waits.
+        long wonTerm = all.stream()
+                .mapToLong(it -> it.event() instanceof RoleChanged change && change.isLeader() ? change.term() : 0)
+                .max()
+                .orElse(0);
         for (int i = 0; i < all.size(); i++) {
             RunEvent event = all.get(i).event();
             Packet message =
@@ -99,7 +101,8 @@ final class IrrelevantEvents {
                     message != null && !message.agrees() && (isVote || message.type() == MessageType.PRE_VOTE_REPLY);
             boolean isContest = event instanceof Sent && isVote
                     || event instanceof RoleChanged change && change.role().equals("CANDIDATE");
-            if (isRefusal || isContest && !areVotesOfInterest) {
+            long term = message != null ? message.term() : event instanceof RoleChanged change ? change.term() : 0;
+            if ((!waits || term <= wonTerm) && (isRefusal || isContest && !areVotesOfInterest)) {
                 innocent.add(i);
             }
         }

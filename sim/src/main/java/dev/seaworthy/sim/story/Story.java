@@ -2,6 +2,7 @@ package dev.seaworthy.sim.story;
 
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.ClientEvent.RequestSent;
+import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.FaultEvent.Healed;
 import dev.seaworthy.sim.event.MachineEvent.Killed;
 import dev.seaworthy.sim.event.MachineEvent.Started;
@@ -35,6 +36,11 @@ public final class Story {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
+    private static final int HEADLINE_CHARS_MAX = 220;
+
+    /** A run with more faults has not been shrunk, so that most of them do not matter. */
+    private static final int NEEDED_FAULTS_MAX = 16;
+
     private static final int NAMED_NODE = 12;
     private static final int NAMED_NUMBER = 15;
     private static final int LATE_MAX = 20;
@@ -66,6 +72,18 @@ public final class Story {
     /** The paragraph; empty if no property was broken. */
     public static String of(TracedRun run) {
         return run.violation().map(violation -> of(violation, run.events())).orElse("");
+    }
+
+    /** The first sentence of a violation, or its first clauses if that is long. */
+    public static String headline(Violation violation) {
+        String first = violation.story().split("\\. (?=[A-Z])|; (?=first difference|to see)", 2)[0];
+        if (first.length() <= HEADLINE_CHARS_MAX) {
+            return first;
+        }
+        int end = Math.max(first.lastIndexOf("; ", HEADLINE_CHARS_MAX), first.lastIndexOf(": ", HEADLINE_CHARS_MAX));
+        return end > HEADLINE_CHARS_MAX / 4
+                ? first.substring(0, end)
+                : first.substring(0, first.offsetByCodePoints(HEADLINE_CHARS_MAX, -1)) + "…";
     }
 
     private static String of(Violation violation, List<TracedRun.Timed> events) {
@@ -137,7 +155,7 @@ public final class Story {
             return clause;
         }
         Long before = committed.remove(started.node());
-        return clause == null || before == null
+        return clause == null || before == null || before <= started.base()
                 ? clause
                 : clause.withSuffix(
                         ", no longer knowing that entries up to ", Sentence.number(before), " were committed");
@@ -215,9 +233,19 @@ public final class Story {
                 kept.add(i);
             }
         }
+        List<Integer> faults =
+                order.stream().filter(i -> isFault(clauses.get(i))).toList();
+        if (faults.size() <= NEEDED_FAULTS_MAX) {
+            kept.addAll(faults);
+        }
         List<Clause> chosen = new ArrayList<>();
         kept.forEach(i -> chosen.add(clauses.get(i)));
         return chosen;
+    }
+
+    private static boolean isFault(Clause clause) {
+        return clause.weight() == Clause.BLOW
+                && !(clause.event() instanceof FaultEvent.Ended || clause.event() instanceof Healed);
     }
 
     private static int relevance(Clause clause, List<Ref> named, Violation violation, int lateness) {

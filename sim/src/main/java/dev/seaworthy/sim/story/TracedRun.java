@@ -24,8 +24,13 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
      * An event and its time.
      *
      * @param atNanos when it happened, in virtual nanoseconds
+     * @param number its line in the timeline of the whole run, from 1; 0 if it has none, or before {@link GroupView}
      */
-    public record Timed(long atNanos, RunEvent event) {}
+    public record Timed(long atNanos, RunEvent event, int number) {
+        public Timed(long atNanos, RunEvent event) {
+            this(atNanos, event, 0);
+        }
+    }
 
     public TracedRun {
         events = List.copyOf(events);

@@ -3,17 +3,20 @@ package dev.seaworthy.sim.testing;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.event.ThrownException;
 import dev.seaworthy.sim.scenario.Departures;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.story.Story;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A run that broke a property.
  *
  * @param seed the seed of its scenario
  * @param violation the property that was broken and, in one sentence, how
- * @param story what led to the violation, in one paragraph
+ * @param story what led to the violation
  * @param scenario the run as data; {@link Simulation#replay} runs it again
  * @param history the clients' calls and answers up to the violation
  */
@@ -23,6 +26,11 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
     /** The stable name of the broken property, such as {@code Linearizability}. */
     public String property() {
         return violation.property();
+    }
+
+    /** What the state machine has thrown, with its stack and causes. For a call that does not return, its stack. */
+    public Optional<Throwable> cause() {
+        return Optional.ofNullable(violation.violated().thrown()).map(ThrownException::original);
     }
 
     Failure withStory(String other) {
@@ -50,7 +58,11 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
     public String toString() {
         StringBuilder text = new StringBuilder();
         text.append("seed ").append(seed).append(" violates ").append(property());
-        text.append(": ").append(violation.story()).append("\n\n").append(story).append("\n\n");
+        text.append(": ")
+                .append(Story.headline(violation))
+                .append("\n\n")
+                .append(story)
+                .append("\n\n");
         if (scenario == null) {
             return text.toString();
         }

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.story.Evidence;
 import dev.seaworthy.sim.story.RecentCalls;
 import dev.seaworthy.sim.story.Story;
 import dev.seaworthy.sim.story.TracedRun;
@@ -18,7 +19,7 @@ final class FailureStory {
                                 ? " Give the state machine a toString() to see differences as text."
                                 : ""))
                 .strip();
-        return first + (advice.isEmpty() ? "" : advice + "\n\n") + Story.of(run);
+        return first + (advice.isEmpty() ? "" : advice + "\n\n") + Story.of(run) + Evidence.ofUsersCode(run);
     }
 
     private static String remedy(Violation violation) {

@@ -6,18 +6,15 @@ import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.sim.RunResult;
-import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.application.ApplicationCode;
-import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.shrink.UnrepeatableException;
+import dev.seaworthy.sim.shrink.Shrinker;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -40,8 +37,6 @@ import java.util.function.Supplier;
 public final class GroupSimulation implements SeededSimulation {
     /** Each replica of a durable state machine takes a real directory. */
     private static final int DURABLE_GROUPS_MAX = 3;
-
-    private static final int SHRINK_TRIES_MAX = 200;
 
     private final UserSubject subject;
     private final Settings settings;
@@ -137,15 +132,7 @@ public final class GroupSimulation implements SeededSimulation {
     /** Runs all seeds and blocks until they are done. Throws as {@link Simulation#run} does. */
     @Override
     public SimulationResult run() {
-        subject.requireWorkload();
-        LongFunction<RunResult> runs = seed -> new ScenarioRun(scenario(seed), subject, null).run();
-        CampaignResult result = settings.run(runs);
-        List<Failure> failures = result.findings().stream()
-                .limit(Simulation.FAILURES_MAX)
-                .map(finding -> explain(finding.seed()))
-                .toList();
-        return new SimulationResult(
-                result.totals(), result.violations(), failures, result.totals().hash());
+        return runner().run();
     }
 
     /** The scenario of a seed in this simulation. */
@@ -156,31 +143,43 @@ public final class GroupSimulation implements SeededSimulation {
                 seed, groupsMax, code instanceof ApplicationCode.Durable, code != null && code.upgrades());
     }
 
-    private Failure explain(long seed) {
-        Failure found = replay(scenario(seed)).orElseThrow(() -> new UnrepeatableException(seed));
-        return shrink(found, SHRINK_TRIES_MAX);
-    }
-
     /** Like {@link Simulation#replay}, for the scenario of a {@link Failure}. */
     @Override
     public Optional<Failure> replay(Scenario scenario) {
-        return new Simulation(subject, settings).replay(scenario);
+        return runner().replay(scenario);
     }
 
     /** Like {@link Simulation#shrink(Failure)}. It tries many more candidates than {@link #run} does. */
     public Failure shrink(Failure failure) {
-        return new Simulation(subject, settings).shrink(failure);
+        return shrink(failure, Shrinker.TRIES_MAX);
     }
 
     /** Like {@link Simulation#shrink(Failure, long)}. */
     @Override
     public Failure shrink(Failure failure, long triesMax) {
-        return new Simulation(subject, settings).shrink(failure, triesMax);
+        return runner().shrink(failure, triesMax);
     }
 
     /** Like {@link Simulation#report}. The page shows the group in which the property was violated. */
     @Override
     public String report(Failure failure, String command) {
-        return new Simulation(subject, settings).report(failure, command);
+        return runner().report(failure, command);
+    }
+
+    /**
+     * Sets what receives the findings that do not fail a test, such as a truncated command that makes {@code apply}
+     * throw. By default they go to the {@link System.Logger}. A listener that throws makes {@link #run} throw.
+     */
+    public GroupSimulation onWarning(Consumer<String> listener) {
+        return new GroupSimulation(subject, settings.withWarnings(listener), groupsMax);
+    }
+
+    /** Omits what follows clean seeds: the sample of calls in other JVMs, and the empty and truncated commands. */
+    public GroupSimulation withoutScratchChecks() {
+        return new GroupSimulation(subject, settings.withoutScratchChecks(), groupsMax);
+    }
+
+    SimulationRunner runner() {
+        return new SimulationRunner(this, subject, settings);
     }
 }

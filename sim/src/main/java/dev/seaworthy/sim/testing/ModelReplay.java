@@ -9,13 +9,18 @@ import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Replays the committed log on the model. Every command must have an answer that the model allows at the command's
@@ -37,6 +42,12 @@ final class ModelReplay<S> implements Specification {
     private final Map<Object, TreeMap<Long, S>> states = new LinkedHashMap<>();
 
     private final EffectComparison<S> effects;
+    private final Function<String, UserOperation> timers;
+
+    /** By index, the commands as they were answered. */
+    private final TreeMap<Long, Operation> answers = new TreeMap<>();
+
+    private boolean hasIgnoredTimer;
 
     /** The last operation, until its effects have been compared. */
     private EffectComparison.Step<S> lastStep;
@@ -47,6 +58,7 @@ final class ModelReplay<S> implements Specification {
                 model,
                 timers.andThen(timer -> timer == null ? null : completed(timer, timer.decodeAnswer(new byte[0]))),
                 sink);
+        this.timers = timers;
         this.model = model;
         this.sink = sink;
     }
@@ -58,9 +70,33 @@ final class ModelReplay<S> implements Specification {
 
     @Override
     public History placed(History history, IntToLongFunction indexOf) {
+        History known = History.of(history.operations().stream()
+                .map(it -> it.isInfo() ? withChoice(it, indexOf.applyAsLong(it.index())) : it)
+                .toList());
         return model instanceof TimedModel
-                ? StampedModel.stamped(history, index -> timeAt(indexOf.applyAsLong(index)))
-                : history;
+                ? StampedModel.stamped(known, index -> timeAt(indexOf.applyAsLong(index)))
+                : known;
+    }
+
+    /**
+     * A model that leaves a choice to the state machine needs the answer that the client has missed. Such a call ends
+     * after all others.
+     */
+    private Operation withChoice(Operation unknown, long index) {
+        Operation answered = answers.get(index);
+        if (answered == null || stateAt(answered, index).equals(step(stateAt(answered, index - 1), unknown, index))) {
+            return unknown;
+        }
+        return new Operation(
+                unknown.index(),
+                unknown.process(),
+                unknown.function(),
+                unknown.key(),
+                unknown.input(),
+                answered.output(),
+                unknown.invocation(),
+                Integer.MAX_VALUE + index,
+                Outcome.OK);
     }
 
     @Override
@@ -77,20 +113,12 @@ final class ModelReplay<S> implements Specification {
     @Override
     public void executed(long index, int client, long number, byte[] command, byte[] result) {
         UserOperation asked = begun.get(client).get(number);
-        UserOperation.ObservedAnswer observed;
-        try {
-            observed = asked.decodeAnswer(result);
-        } catch (IllegalArgumentException e) {
-            sink.report(
-                    HistoryRecorder.VALID_ANSWER,
-                    "INVALID_ANSWER",
-                    "the answer to ",
-                    asked,
-                    " is invalid: ",
-                    e.getMessage());
+        UserOperation.ObservedAnswer observed = decode(asked, asked, result).orElse(null);
+        if (observed == null) {
             return;
         }
         Operation operation = completed(asked, observed);
+        answers.put(index, operation);
         S before = stateAt(operation, index);
         S after = step(before, operation, index);
         lastStep = after == null
@@ -115,6 +143,7 @@ final class ModelReplay<S> implements Specification {
 
     @Override
     public void called(HandlerCall call) {
+        hasIgnoredTimer |= call.timerId() != null && timers.apply(call.timerId()) == null;
         effects.onCall(call, lastStep);
         lastStep = null;
     }
@@ -128,10 +157,46 @@ final class ModelReplay<S> implements Specification {
     public void read(ClientOperation operation, long appliedIndex, Object answer) {
         UserOperation asked = (UserOperation) operation;
         UserOperation.ObservedAnswer observed = (UserOperation.ObservedAnswer) answer;
-        Operation completed = completed(asked, observed);
-        S state = stateAt(completed, appliedIndex);
-        if (step(state, completed, appliedIndex) == null) {
-            wrong(asked + ", answered from index " + appliedIndex + ",", completed, state, appliedIndex);
+        judgeRead(asked + ", answered from index " + appliedIndex + ",", completed(asked, observed), appliedIndex);
+    }
+
+    /** A model that does not know of a timer cannot know the state after it. */
+    @Override
+    public void repeatQueries(long index, UnaryOperator<byte[]> state) {
+        Set<ByteBuffer> asked = new TreeSet<>();
+        begun.values().stream()
+                .flatMap(it -> it.values().stream())
+                .filter(it -> it.isRead() && asked.add(ByteBuffer.wrap(it.encode())))
+                .forEach(query -> Optional.ofNullable(state.apply(query.encode().clone()))
+                        .filter(any -> !hasIgnoredTimer)
+                        .ifPresent(answer -> judgeRepeated(query, answer, index)));
+    }
+
+    private void judgeRepeated(UserOperation query, byte[] answer, long index) {
+        String what = query.describe() + ", repeated after the remaining timers had fired,";
+        decode(query, what, answer).ifPresent(it -> judgeRead(what, completed(query, it), index));
+    }
+
+    private Optional<UserOperation.ObservedAnswer> decode(UserOperation asked, Object what, byte[] answer) {
+        try {
+            return Optional.of(asked.decodeAnswer(answer));
+        } catch (IllegalArgumentException e) {
+            sink.onThrown(e.getCause());
+            sink.report(
+                    HistoryRecorder.VALID_ANSWER,
+                    "INVALID_ANSWER",
+                    "the answer to ",
+                    what,
+                    " is invalid: ",
+                    e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void judgeRead(String what, Operation completed, long index) {
+        S state = stateAt(completed, index);
+        if (step(state, completed, index) == null) {
+            wrong(what, completed, state, index);
         }
     }
 
@@ -178,8 +243,14 @@ final class ModelReplay<S> implements Specification {
                 used.add(each.input());
             }
         }
-        String allowed = AllowedAnswers.describe(
-                operation, used, other -> model.objectionTo(other).isEmpty() && step(state, other, index) != null);
+        answers.values().forEach(it -> used.add(it.output()));
+        used.add(state);
+        String allowed = model instanceof AnswerModel<S> stated
+                ? ", so the expected answer is " + stated.expectedAnswer(state, operation)
+                : AllowedAnswers.describe(
+                        operation,
+                        used,
+                        other -> model.objectionTo(other).isEmpty() && step(state, other, index) != null);
         sink.report(
                 AS_SPECIFIED,
                 "WRONG_ANSWER",

@@ -13,6 +13,8 @@ import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -25,11 +27,21 @@ import java.util.function.LongFunction;
  * @param callsPerClient how many calls each client makes before the heal
  * @param stormNanos the maximum time during which faults may strike, in virtual nanoseconds
  * @param jobs the number of threads, at least one
+ * @param warnings receives what does not fail a test
+ * @param checksScratch whether {@link ScratchChecks} follow the seeds
  */
 @OutsideTheWorld
 record Settings(
-        long fromSeed, long toSeed, Portfolio portfolio, int clients, int callsPerClient, long stormNanos, int jobs) {
-    static final Settings DEFAULT = new Settings(1, 100, Portfolio.DEFAULT, 0, 0, 0, 1);
+        long fromSeed,
+        long toSeed,
+        Portfolio portfolio,
+        int clients,
+        int callsPerClient,
+        long stormNanos,
+        int jobs,
+        Consumer<String> warnings,
+        boolean checksScratch) {
+    static final Settings DEFAULT = new Settings(1, 100, Portfolio.DEFAULT, 0, 0, 0, 1, Settings::log, true);
 
     Settings {
         if (fromSeed > toSeed || toSeed == Long.MAX_VALUE) {
@@ -42,23 +54,46 @@ record Settings(
     }
 
     Settings withSeeds(long from, long to) {
-        return new Settings(from, to, portfolio, clients, callsPerClient, stormNanos, jobs);
+        return new Settings(from, to, portfolio, clients, callsPerClient, stormNanos, jobs, warnings, checksScratch);
     }
 
     Settings withPortfolio(Portfolio other) {
-        return new Settings(fromSeed, toSeed, other, clients, callsPerClient, stormNanos, jobs);
+        return new Settings(
+                fromSeed, toSeed, other, clients, callsPerClient, stormNanos, jobs, warnings, checksScratch);
     }
 
     Settings withClients(int count, int calls) {
-        return new Settings(fromSeed, toSeed, portfolio, count, calls, stormNanos, jobs);
+        return new Settings(fromSeed, toSeed, portfolio, count, calls, stormNanos, jobs, warnings, checksScratch);
     }
 
     Settings withStorm(long nanos) {
-        return new Settings(fromSeed, toSeed, portfolio, clients, callsPerClient, nanos, jobs);
+        return new Settings(fromSeed, toSeed, portfolio, clients, callsPerClient, nanos, jobs, warnings, checksScratch);
+    }
+
+    Settings withWarnings(Consumer<String> listener) {
+        return new Settings(
+                fromSeed,
+                toSeed,
+                portfolio,
+                clients,
+                callsPerClient,
+                stormNanos,
+                jobs,
+                Objects.requireNonNull(listener, "listener"),
+                checksScratch);
+    }
+
+    Settings withoutScratchChecks() {
+        return new Settings(fromSeed, toSeed, portfolio, clients, callsPerClient, stormNanos, jobs, warnings, false);
+    }
+
+    static void log(String warning) {
+        System.getLogger(Simulation.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
 
     Settings withJobs(int count) {
-        return new Settings(fromSeed, toSeed, portfolio, clients, callsPerClient, stormNanos, count);
+        return new Settings(
+                fromSeed, toSeed, portfolio, clients, callsPerClient, stormNanos, count, warnings, checksScratch);
     }
 
     /** Runs all seeds, and blocks until they are done. */
@@ -66,7 +101,7 @@ record Settings(
         CampaignPlan plan = new CampaignPlan(fromSeed, toSeed, portfolio, jobs, CampaignPlan.NO_END);
         try {
             // Without a time limit, no clock is needed.
-            return new Campaign(runs, plan, () -> 0, () -> 0, CampaignProgress.NONE).run();
+            return new Campaign(runs, plan, () -> 0, () -> 0, CampaignProgress.NONE).runUntilEndless();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted before all seeds were run", e);

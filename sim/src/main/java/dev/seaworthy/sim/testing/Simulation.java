@@ -1,46 +1,26 @@
 package dev.seaworthy.sim.testing;
 
-import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
-import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
-import dev.seaworthy.sim.RunResult;
-import dev.seaworthy.sim.RunSink;
-import dev.seaworthy.sim.ScenarioRun;
-import dev.seaworthy.sim.Violation;
-import dev.seaworthy.sim.campaign.CampaignResult;
-import dev.seaworthy.sim.campaign.CrashViolation;
-import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.campaign.Runs;
-import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
-import dev.seaworthy.sim.report.ReportPage;
-import dev.seaworthy.sim.report.RunFindings;
-import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
-import dev.seaworthy.sim.shrink.CandidateSearch;
-import dev.seaworthy.sim.shrink.FaultNecessity;
-import dev.seaworthy.sim.shrink.ShrinkProgress;
 import dev.seaworthy.sim.shrink.Shrinker;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
-import dev.seaworthy.sim.story.Story;
-import dev.seaworthy.sim.story.TracedRun;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -78,16 +58,10 @@ public final class Simulation implements SeededSimulation {
     /** The beginning of the profile name of scenarios that only a program with the same state machine can run. */
     public static final String OWN = ApplicationScenarios.OF_USER;
 
-    /** How often a shrunk scenario is repeated to check that its run is deterministic. */
-    private static final int REPEATS = 3;
-
-    /** A report runs a scenario once without each of its faults, which takes too long for one that was not shrunk. */
-    private static final int EXAMINED_FAULTS_MAX = 16;
-
     private final Subject subject;
     private final Settings settings;
 
-    Simulation(Subject subject, Settings settings) {
+    private Simulation(Subject subject, Settings settings) {
         this.subject = subject;
         this.settings = settings;
     }
@@ -247,6 +221,14 @@ public final class Simulation implements SeededSimulation {
         return with(settings.withJobs(jobs));
     }
 
+    /**
+     * Sets what receives the findings that do not fail a test, such as a truncated command that makes {@code apply}
+     * throw. By default they go to the {@link System.Logger}. A listener that throws makes {@link #run} throw.
+     */
+    public Simulation onWarning(Consumer<String> listener) {
+        return with(settings.withWarnings(listener));
+    }
+
     /** The first seed to run. */
     public long fromSeed() {
         return settings.fromSeed();
@@ -258,7 +240,8 @@ public final class Simulation implements SeededSimulation {
     }
 
     /**
-     * Runs all seeds and blocks until they are done.
+     * Runs all seeds and blocks until they are done, or until a call of the state machine has not returned for 45
+     * seconds. If they are clean, repeats a sample of calls in a second JVM, and tries truncated commands.
      *
      * @throws UnrepeatableException if a seed fails and then does not
      * @throws IllegalStateException if there is no workload, or if the calling thread is interrupted, in which case its
@@ -266,17 +249,7 @@ public final class Simulation implements SeededSimulation {
      */
     @Override
     public SimulationResult run() {
-        requireWorkload();
-        Hashing simulator = new Hashing();
-        CampaignResult result = settings.run(seed -> simulator.run(scenario(seed), null));
-        List<Failure> failures = new ArrayList<>();
-        for (Finding finding : result.findings()) {
-            if (failures.size() < FAILURES_MAX) {
-                failures.add(
-                        replay(scenario(finding.seed())).orElseThrow(() -> new UnrepeatableException(finding.seed())));
-            }
-        }
-        return new SimulationResult(result.totals(), result.violations(), failures, simulator.hex());
+        return runner().run();
     }
 
     /** The scenario of a seed in this simulation. */
@@ -296,21 +269,7 @@ public final class Simulation implements SeededSimulation {
      */
     @Override
     public Optional<Failure> replay(Scenario scenario) {
-        requireWorkload();
-        ScenarioRun[] last = new ScenarioRun[1];
-        Plain simulator = new Plain(started -> last[0] = started);
-        TracedRun run =
-                TracedRun.of((again, listener) -> CrashViolation.orViolation(simulator, again, listener), scenario);
-        if (simulator.mistake != null) {
-            throw simulator.mistake;
-        }
-        return run.violation()
-                .map(violation -> new Failure(
-                        scenario.seed(),
-                        violation,
-                        subject instanceof UserSubject ? FailureStory.of(run, violation) : Story.of(run),
-                        scenario,
-                        last[0] == null ? History.builder().build() : last[0].history()));
+        return runner().replay(scenario);
     }
 
     /**
@@ -319,8 +278,7 @@ public final class Simulation implements SeededSimulation {
      * @throws IllegalStateException if there is no workload
      */
     public Runs runs() {
-        requireWorkload();
-        return (scenario, listener) -> CrashViolation.orViolation(new Plain(started -> {}), scenario, listener);
+        return runner().runs();
     }
 
     /**
@@ -332,16 +290,7 @@ public final class Simulation implements SeededSimulation {
      */
     @Override
     public String report(Failure failure, String command) {
-        RunRecorder recorder = new RunRecorder(null);
-        Optional<Violation> violation = runs().run(failure.scenario(), recorder);
-        List<FaultNecessity> needs = violation
-                .filter(found -> failure.scenario().faults().size() <= EXAMINED_FAULTS_MAX)
-                .map(found -> FaultNecessity.ofFaults(runs(), failure.scenario(), found))
-                .orElse(List.of());
-        RunFindings findings = new RunFindings(failure.scenario(), violation, command, null, needs, List.of());
-        return subject instanceof UserSubject user
-                ? ReportPage.withCallsFirst(recorder.recording(), findings, StampedModel.ifTimed(user.model()))
-                : ReportPage.of(recorder.recording(), findings);
+        return runner().report(failure, command);
     }
 
     /**
@@ -360,38 +309,16 @@ public final class Simulation implements SeededSimulation {
      */
     @Override
     public Failure shrink(Failure failure, long triesMax) {
-        try {
-            Failure small = new Shrinker(runs(), CandidateSearch.IN_TURN, ShrinkProgress.NONE, triesMax)
-                    .shrink(failure.scenario())
-                    .flatMap(shrunk -> replay(shrunk.scenario()))
-                    .orElseThrow(() -> new UnrepeatableException(failure.seed()));
-            return isRepeatable(small.scenario())
-                    ? small
-                    : small.withStory(small.story() + "\n\nThe same scenario, run again, is another run: "
-                            + UnrepeatableException.CAUSES + ".");
-        } catch (UnrepeatableException e) {
-            return failure.withStory(failure.story() + "\n\nNot shrunk: " + e.getMessage() + ".");
-        }
+        return runner().shrink(failure, triesMax);
     }
 
-    /** Whether repeated runs of the scenario have the same hash. */
-    private boolean isRepeatable(Scenario scenario) {
-        Simulator simulator = new Plain(started -> {});
-        TreeSet<String> hashes = new TreeSet<>();
-        for (int i = 0; i < REPEATS; i++) {
-            try {
-                hashes.add(simulator.run(scenario, null).hash());
-            } catch (RuntimeException | AssertionError crash) {
-                hashes.add(CrashViolation.of(crash).story());
-            }
-        }
-        return hashes.size() == 1;
+    /** Omits what follows clean seeds: the sample of calls in other JVMs, and the empty and truncated commands. */
+    public Simulation withoutScratchChecks() {
+        return with(settings.withoutScratchChecks());
     }
 
-    private void requireWorkload() {
-        if (subject instanceof UserSubject user) {
-            user.requireWorkload();
-        }
+    SimulationRunner runner() {
+        return new SimulationRunner(this, subject, settings);
     }
 
     private UserSubject user() {
@@ -407,62 +334,5 @@ public final class Simulation implements SeededSimulation {
 
     private Simulation with(Settings other) {
         return new Simulation(subject, other);
-    }
-
-    /** Runs scenarios individually. */
-    private final class Plain implements Simulator {
-        private final Consumer<ScenarioRun> start;
-
-        /** Kept, because the callers turn every exception into a violation. */
-        private InvalidTestException mistake;
-
-        private Plain(Consumer<ScenarioRun> start) {
-            this.start = start;
-        }
-
-        @Override
-        public Scenario scenario(long seed, Portfolio portfolio) {
-            return Simulation.this.scenario(seed);
-        }
-
-        @Override
-        public RunResult run(Scenario scenario, RunSink listener) {
-            ScenarioRun run = new ScenarioRun(scenario, subject, listener);
-            start.accept(run);
-            try {
-                return run.run();
-            } catch (InvalidTestException e) {
-                mistake = e;
-                throw e;
-            }
-        }
-    }
-
-    /** Records the hash of every run. Each seed has its own array element, so threads do not conflict. */
-    private final class Hashing implements Simulator {
-        private final String[] hashes = new String[Math.toIntExact(settings.toSeed() - settings.fromSeed() + 1)];
-
-        @Override
-        public Scenario scenario(long seed, Portfolio portfolio) {
-            return Simulation.this.scenario(seed);
-        }
-
-        @Override
-        public RunResult run(Scenario scenario, RunSink listener) {
-            RunResult result = new ScenarioRun(scenario, subject, listener).run();
-            hashes[(int) (scenario.seed() - settings.fromSeed())] = result.hash();
-            return result;
-        }
-
-        private String hex() {
-            Digest all = new Digest();
-            for (int i = 0; i < hashes.length; i++) {
-                all.add(settings.fromSeed() + i);
-                // A run that threw has no hash.
-                all.add(hashes[i] == null ? 0 : Long.parseUnsignedLong(hashes[i].substring(0, 16), 16));
-                all.add(hashes[i] == null ? 0 : Long.parseUnsignedLong(hashes[i].substring(16), 16));
-            }
-            return all.hex();
-        }
     }
 }

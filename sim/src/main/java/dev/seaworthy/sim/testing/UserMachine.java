@@ -6,6 +6,8 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.campaign.EndlessRunException;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
@@ -27,7 +29,9 @@ record UserMachine(
     static UserMachine inMemory(Function<Probes, ? extends StateMachine> instances, Class<? extends Enum<?>> probes) {
         boolean needsContext;
         try {
-            needsContext = instances.apply(Probes.NONE) instanceof InMemoryStateMachine;
+            needsContext = WatchedRun.of(progress -> instances.apply(Probes.NONE)) instanceof InMemoryStateMachine;
+        } catch (EndlessRunException e) {
+            throw new InvalidTestException("the state machine cannot be created: " + Stacks.describe(e), e);
         } catch (RuntimeException reportedByEveryRun) {
             needsContext = false;
         }

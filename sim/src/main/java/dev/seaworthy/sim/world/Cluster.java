@@ -39,6 +39,9 @@ public interface Cluster {
     /** Fires the application's timers that the run was too short for. Called once, if it ends without a violation. */
     void fireRemainingTimers();
 
+    /** Emits a {@link dev.seaworthy.sim.event.RunNote} for each replica. Called once, if a traced run has failed. */
+    void describeReplicas();
+
     /** Deletes the files of the run. Called also after an exception. */
     void close();
 

@@ -23,14 +23,14 @@ public final class SeenStates {
     private String difference = "";
 
     /** @param isRead whether the run's timeline is read; if false, nothing is kept */
-    SeenStates(boolean isRead) {
+    public SeenStates(boolean isRead) {
         this.isRead = isRead;
     }
 
     /**
      * In what the last state or snapshot differs from the first one of its index; empty if in nothing that is known.
      */
-    String difference() {
+    public String difference() {
         return difference;
     }
 

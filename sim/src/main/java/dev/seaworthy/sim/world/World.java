@@ -4,6 +4,9 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.disk.DiskLatencyModel;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.RunNote;
+import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.sim.event.ThrownException;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.EventQueue;
@@ -17,8 +20,10 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -32,6 +37,8 @@ public final class World implements ViolationSink {
      * @param action returns false if the event was obsolete, and so does not count
      */
     public record Event(EventKind kind, int target, long identity, BooleanSupplier action) {}
+
+    private static final int CLASSES_AT_VIOLATION = 6;
 
     private final Scenario scenario;
     private final BiConsumer<Long, RunEvent> listener;
@@ -49,6 +56,10 @@ public final class World implements ViolationSink {
     private final SeenStates states;
     private Cluster cluster;
     private Violated violation;
+
+    /** The first exception of the current step; null if there was none. */
+    private Throwable thrown;
+
     private int awaitedChecks;
     private Runnable stepper = this::step;
 
@@ -208,6 +219,7 @@ public final class World implements ViolationSink {
 
     /** Advances the time to the next event, and runs it. Returns null if it does not count. */
     public Event step() {
+        thrown = null;
         Event event = queue.next();
         if (!event.action().getAsBoolean()) {
             return null;
@@ -255,16 +267,28 @@ public final class World implements ViolationSink {
 
     @Override
     public void found(Violated violated) {
-        found(violated, violated);
+        found(violated, it -> it);
+    }
+
+    @Override
+    public void onThrown(Throwable failure) {
+        if (thrown == null) {
+            thrown = failure;
+        }
     }
 
     /** The first violation ends the run; later ones prove nothing. Returns whether this is the first. */
-    public boolean found(Violated violated, RunEvent inTimeline) {
+    public boolean found(Violated violated, Function<Violated, RunEvent> inTimeline) {
         if (violation != null) {
             return false;
         }
-        violation = violated;
-        emit(() -> inTimeline);
+        violation = thrown == null || violated.thrown() != null
+                ? violated
+                : new Violated(
+                        violated.property(), violated.code(), violated.story(), ThrownException.of(thrown, List.of()));
+        emit(() -> inTimeline.apply(violation));
+        emit(() -> new RunNote(
+                RunNote.Kind.CODE, Stacks.inProduction(CLASSES_AT_VIOLATION).strip()));
         return true;
     }
 
@@ -288,10 +312,10 @@ public final class World implements ViolationSink {
         listener.accept(now(), event);
     }
 
-    /** Notifies the listener, if there is one, of what has just happened. */
+    /** Notifies the listener, if there is one, of what has just happened, unless that yields null. */
     public void emit(Supplier<RunEvent> event) {
         if (listener != null) {
-            emit(event.get());
+            Optional.ofNullable(event.get()).ifPresent(this::emit);
         }
     }
 }

@@ -87,7 +87,7 @@ const diagram = (() => {
     return true;
   }
 
-  const names = { pre_candidate: 'pre-candidate', candidate: 'candidate', follower: 'follower', leader: 'LEADER', down: 'down', paused: 'paused', halted: 'halted' };
+  const names = { pre_candidate: 'pre-candidate', candidate: 'candidate', follower: 'follower', leader: 'LEADER', down: 'down', paused: 'paused', halted: 'halted', host: 'no replica' };
 
   function drawLanes() {
     for (let n = 1; n <= model.nodes; n++) {
@@ -109,7 +109,7 @@ const diagram = (() => {
   }
 
   function band(s, from, to, level) {
-    const kind = s.role === 'pre_candidate' ? 'candidate' : s.role === 'halted' ? 'down' : s.role;
+    const kind = s.role === 'pre_candidate' ? 'candidate' : s.role === 'halted' ? 'down' : s.role === 'host' ? 'lane' : s.role;
     pen.fillStyle = colour[kind] || colour.follower;
     if (kind !== 'paused') pen.fillRect(from, level - BAND, to - from, 2 * BAND);
     pen.save();
@@ -124,7 +124,7 @@ const diagram = (() => {
     pen.restore();
     pen.strokeStyle = colour.soft; pen.lineWidth = 1;
     pen.beginPath(); pen.moveTo(from + 0.5, level - BAND); pen.lineTo(from + 0.5, level + BAND); pen.stroke();
-    const words = s.role === 'down' || s.role === 'paused' || s.role === 'halted' ? names[s.role] : names[s.role] + ' in term ' + s.term;
+    const words = ['down', 'paused', 'halted', 'host'].includes(s.role) ? names[s.role] : names[s.role] + ' in term ' + s.term;
     const short = { leader: 'L', candidate: 'C', pre_candidate: '?', follower: 'F', down: '×', paused: 'P', halted: '×' }[s.role] + (s.term || '');
     const font = s.role === 'leader' ? STRONG : FONT;
     pen.font = font;

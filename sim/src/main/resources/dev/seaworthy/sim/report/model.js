@@ -12,10 +12,11 @@ const model = (() => {
   let checkpoints = [];
 
   function unpack() {
-    let t = 0;
+    let t = 0, line = 0;
     data.events.forEach((e, id) => {
       t += e[0];
-      events.push({ id, t, place: data.places[e[1]], kind: data.kinds[e[2]], form: e[3], numbers: e[4],
+      line += data.lines[id];
+      events.push({ id, line, t, place: data.places[e[1]], kind: data.kinds[e[2]], form: e[3], numbers: e[4],
         causes: e[5].map(back => id - back), effects: [], io: e[6] || 0, fact: e[7] || [], notes: [], flight: null });
     });
     for (const e of events) for (const cause of e.causes) events[cause].effects.push(e.id);
@@ -118,6 +119,7 @@ const model = (() => {
     applied: (n, c) => { n.applied = c[3]; },
     members: (n, c) => { [, , , n.members, n.membersOf, n.voters, n.outgoing, n.learners] = c; },
     down: n => { n.up = false; n.paused = false; n.role = 'down'; n.leader = 0; },
+    up: n => { n.up = true; n.halted = false; n.role = 'host'; },
     wiped: n => { Object.assign(n, fresh()); },
     paused: n => { n.paused = true; },
     resumed: n => { n.paused = false; },
@@ -136,6 +138,10 @@ const model = (() => {
         if (at % CHECKPOINT === 0) checkpoints.push({ at, state: [null, ...copy(state.slice(1))] });
         const c = data.changes[at++], n = state[c[1]], t = c[0] < 0 ? 0 : events[c[0]].t;
         const before = { up: n.up, last: n.last, commit: n.commit };
+        // A new disk or a new replica is another voter.
+        if (c[2] === 'wiped' || c[2] === 'started' && c[3] === 0 && n.role === 'host') {
+          for (const key of [...votes.keys()]) if (key.startsWith(c[1] + '/')) votes.delete(key);
+        }
         track(c, n, t);
         apply[c[2]](n, c);
         segment(c[1], n, t);

@@ -49,7 +49,7 @@
     const at = e ? visible.indexOf(e) : 0;
     slider.value = String(at);
     slider.setAttribute('aria-valuetext', e ? panels.title(e) : 'no event selected');
-    $('readout').textContent = e ? `event ${e.id + 1} of ${model.events.length} · ${model.millis(e.t)} ms · ${visible.length} shown` : `${visible.length} of ${model.events.length} events shown`;
+    $('readout').textContent = e ? `event ${e.line} · ${model.millis(e.t)} ms · ${visible.length} shown` : `${visible.length} of ${model.events.length} events shown`;
     $('moment').textContent = e ? `after this event, at ${model.millis(e.t)} ms` : 'at the start';
     for (const button of document.querySelectorAll('[data-step]')) {
       const target = stepEvent(Number(button.dataset.step));

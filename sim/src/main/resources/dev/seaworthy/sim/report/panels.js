@@ -46,7 +46,7 @@ const panels = (() => {
       return;
     }
     box.append(make('h2', `${e.place}: ${model.text(e)}`));
-    box.append(make('p', `at ${model.millis(e.t)} ms, event ${e.id + 1} of ${model.events.length}`, { class: 'soft' }));
+    box.append(make('p', `at ${model.millis(e.t)} ms, event ${e.line}`, { class: 'soft' }));
     for (const note of e.notes) box.append(make('p', '⚠ ' + note, { class: 'warning' }));
     if (e.flight) box.append(make('p', fate(e.flight)));
     box.append(links('caused by', e.causes), links('caused', e.effects));

@@ -260,6 +260,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("149c5e969cbddd4be54ea1f6476c40d3", digest.hex());
+        assertEquals("df442375e4df0aa48aba96e64991996d", digest.hex());
     }
 }

@@ -154,8 +154,6 @@ class ScenarioJsonTest {
                         "\"profile\": \"written by hand\"", "\"profile\": [3]", 4, "profile: expected a string"),
                 () -> assertMistake(
                         "\"nodes\": 1", "\"nodes\": null", 5, "nodes: null, expected a whole number of 32 bits"),
-                () -> assertMistake("\"voters\": 1,\n", "", 1, "voters: the field is missing"),
-                () -> assertMistake("\"syncMinNanos\": 200000,\n", "", 35, "disk.syncMinNanos: the field is missing"),
                 () -> assertMistake(
                         "\"kind\": \"CRASH\"",
                         "\"kind\": \"CRUSH\"",

@@ -69,6 +69,20 @@ class ScenarioSchemaTest {
             "application",
             "stress");
 
+    private static final Set<String> WITH_DEFAULTS = Set.of(
+            "",
+            "hosts",
+            "hostStep",
+            "machine",
+            "fault",
+            "action",
+            "trigger",
+            "limits",
+            "replica",
+            "network",
+            "disk",
+            "workload");
+
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(
             Map.entry("", Scenario.class),
@@ -125,9 +139,20 @@ class ScenarioSchemaTest {
             List<String> required = new ArrayList<>();
             definition.get("required").forEach(field -> required.add(field.asText()));
             fields.removeAll(OPTIONAL);
+            fields.retainAll(WITH_DEFAULTS.contains(name) ? requiredIn(name) : components(type));
             assertEquals(fields, required, name);
             assertFalse(definition.get("additionalProperties").asBoolean(), name);
         });
+    }
+
+    private static List<String> requiredIn(String withDefaults) {
+        return withDefaults.equals("hostStep") ? List.of("atNanos", "kind") : List.of("kind", "event");
+    }
+
+    @Test
+    void handwrittenScenariosAreValid() throws IOException {
+        assertEquals(Set.of(), schema.validate(mapper.readTree(HandwrittenScenarioTest.MEMBERS)));
+        assertEquals(Set.of(), schema.validate(mapper.readTree(HandwrittenScenarioTest.HOSTS)));
     }
 
     @Test

@@ -318,6 +318,7 @@ class SimulationTest {
     @Test
     void anAnswerThatCannotBeReadIsFound() {
         Simulation simulation = Simulation.of(CountingMachine::new)
+                .withoutScratchChecks()
                 .workload(turn -> Call.query("read", new byte[0]).answering(bytes -> {
                     throw new IllegalStateException("no digits");
                 }))
@@ -332,6 +333,7 @@ class SimulationTest {
     @Test
     void anIntIsAsGoodAsALong() {
         SimulationResult result = Simulation.of(CountingMachine::new)
+                .withoutScratchChecks()
                 .workload(turn -> Call.command("add", CountingMachine.bytes(3))
                         .with(3)
                         .answering(bytes -> (int) CountingMachine.number(bytes)))
@@ -344,6 +346,7 @@ class SimulationTest {
     @Test
     void operationUnknownToTheModelIsReported() {
         Simulation simulation = Simulation.of(CountingMachine::new)
+                .withoutScratchChecks()
                 .workload(turn -> Call.command("increase", CountingMachine.bytes(1)))
                 .model(Models.counter())
                 .seeds(1, 1);
@@ -354,8 +357,10 @@ class SimulationTest {
 
     @Test
     void missingWorkloadIsReportedAndNothingRuns() {
-        Simulation unfinished =
-                Simulation.of(CountingMachine::new).model(Models.counter()).seeds(1, 1);
+        Simulation unfinished = Simulation.of(CountingMachine::new)
+                .withoutScratchChecks()
+                .model(Models.counter())
+                .seeds(1, 1);
         Scenario scenario = unfinished.scenario(1);
         for (Executable door :
                 List.<Executable>of(unfinished::run, () -> unfinished.replay(scenario), () -> unfinished.runs())) {
@@ -400,6 +405,7 @@ class SimulationTest {
 
     private static Simulation counter(Supplier<? extends StateMachine> machines) {
         return Simulation.of(machines)
+                .withoutScratchChecks()
                 .workload(CountingMachine::call)
                 .closing(CountingMachine.read())
                 .model(Models.counter())

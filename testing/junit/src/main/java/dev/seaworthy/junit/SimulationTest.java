@@ -23,8 +23,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * writes it to the folder as {@code Class.method-SEED.json}. From then on that file is replayed first, until it is
  * deleted. The seeds after the first failure are skipped.
  *
- * <p>Two JUnit configuration parameters override the annotation: {@code seaworthy.seeds}, the number of seeds for every
- * simulation test, and {@code seaworthy.scenarios}, the folder.
+ * <p>If the state machine's constructor needs arguments, the check in other JVMs also calls the method up to
+ * {@link Trial#run}, on a new instance: there, and after a difference once more in this JVM. It does not if the class
+ * has lifecycle methods, extensions or annotated fields.
+ *
+ * <p>JUnit configuration parameters override the annotation of every test: {@code seaworthy.seeds}, the number of
+ * seeds; {@code seaworthy.from}, the first one or {@code random}; and {@code seaworthy.scenarios}, the folder.
+ * {@code seaworthy.breakAt} names the event of a saved scenario at which a debugger can stop.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -8,10 +8,12 @@ import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.SeededSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.SimulationResult;
+import dev.seaworthy.sim.testing.SimulationRunner;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
@@ -21,7 +23,8 @@ public final class Trial {
     private final Path saved;
     private final long fromSeed;
     private final long toSeed;
-    private boolean hasRun;
+    private Consumer<SeededSimulation> action = this::runAny;
+    private int runs;
 
     private Trial(Sequence sequence, Path saved, long fromSeed, long toSeed) {
         this.sequence = sequence;
@@ -35,12 +38,17 @@ public final class Trial {
         private final ScenarioFolder folder;
         private final long shrinkTries;
         private final long lastSeed;
+        private final long breakAt;
+        private final String method;
         private boolean failed;
 
         /** Null until a range of seeds has passed. */
         private List<String> callbacksNeverRun;
 
-        Sequence(ScenarioFolder folder, long shrinkTries, long lastSeed) {
+        /** @param method the class and the name of the test, as {@link TestMethodSource} takes them */
+        Sequence(ScenarioFolder folder, long shrinkTries, long lastSeed, long breakAt, String method) {
+            this.breakAt = breakAt;
+            this.method = method;
             this.lastSeed = lastSeed;
             this.folder = folder;
             this.shrinkTries = shrinkTries;
@@ -53,6 +61,13 @@ public final class Trial {
 
     static Trial ofSeeds(Sequence sequence, long from, long to) {
         return new Trial(sequence, null, from, to);
+    }
+
+    /** One that runs nothing. */
+    static Trial passingTo(Consumer<SeededSimulation> receiver) {
+        Trial trial = new Trial(null, null, 0, 0);
+        trial.action = receiver;
+        return trial;
     }
 
     /** The name in the test report. */
@@ -69,27 +84,27 @@ public final class Trial {
     }
 
     boolean hasRun() {
-        return hasRun;
+        return runs > 0;
     }
 
     /**
      * Runs the simulation with this trial's seeds or scenario, ignoring any seeds set on the simulation.
      *
      * @throws AssertionFailedError if a property is broken; the message contains the seed, the property, the story and
-     *     the file
+     *     the file, and the cause is what the state machine has thrown
      * @throws TestAbortedException if an earlier trial of the test has failed
      */
     public void run(Simulation simulation) {
-        runAny(simulation);
+        action.accept(simulation);
     }
 
     /** The same for many groups. */
     public void run(GroupSimulation simulation) {
-        runAny(simulation);
+        action.accept(simulation);
     }
 
     private void runAny(SeededSimulation simulation) {
-        hasRun = true;
+        runs++;
         if (saved != null) {
             replay(simulation);
             return;
@@ -97,7 +112,8 @@ public final class Trial {
         if (sequence.failed) {
             throw new TestAbortedException("an earlier trial of this test failed; fix that failure first");
         }
-        SimulationResult result = simulation.seeds(fromSeed, toSeed).run();
+        SimulationRunner runner = runnerOf(simulation.seeds(fromSeed, toSeed));
+        SimulationResult result = toSeed == sequence.lastSeed ? runner.run() : runner.runSeeds();
         if (result.isClean()) {
             if (sequence.callbacksNeverRun == null) {
                 sequence.callbacksNeverRun = new ArrayList<>(result.callbacksNeverRun());
@@ -110,27 +126,36 @@ public final class Trial {
         Failure small = sequence.shrinkTries == 0 ? first : simulation.shrink(first, sequence.shrinkTries);
         Path file = sequence.folder.save(small);
         Path page = sequence.folder.report(file, simulation.report(small, "run the test of " + file.getFileName()));
-        throw new AssertionFailedError(small + "\nThe scenario is saved in " + file
-                + " and will be replayed first in future runs. Report: " + page + ". " + result.violations()
-                + " of "
-                + result.totals().seeds()
-                + (result.totals().seeds() == 1 ? " seed" : " seeds") + " failed.");
+        throw new AssertionFailedError(
+                small + "\nThe scenario is saved in " + file
+                        + " and will be replayed first in future runs. Report: " + page + ". " + result.violations()
+                        + " of "
+                        + result.totals().seeds()
+                        + (result.totals().seeds() == 1 ? " seed" : " seeds") + " failed.\nTo repeat the seed, set -D"
+                        + TrialProvider.FROM + "=" + first.seed() + " -D" + TrialProvider.SEEDS + "=1.",
+                small.cause().orElse(null));
+    }
+
+    private SimulationRunner runnerOf(SeededSimulation simulation) {
+        return SimulationRunner.of(simulation).createdBy(TestMethodSource.class, sequence.method + "#" + runs);
     }
 
     private void replay(SeededSimulation simulation) {
         Scenario scenario = ScenarioJson.read(saved);
-        Optional<Failure> failure = simulation.replay(scenario);
+        Optional<Failure> failure = runnerOf(simulation).replaySaved(saved, scenario, sequence.breakAt);
         if (failure.isEmpty()) {
             return;
         }
         sequence.failed = true;
         boolean same = scenario.expect() == null || failure.get().violation().isAs(scenario.expect());
-        throw new AssertionFailedError("the scenario in " + saved
-                + (same
-                        ? " still fails"
-                        : " fails, but not with the failure for which it was saved: " + scenario.expect()
-                                + ". Unless the code has changed since, "
-                                + UnrepeatableException.CAUSES)
-                + ".\n" + failure.get());
+        throw new AssertionFailedError(
+                "the scenario in " + saved
+                        + (same
+                                ? " still fails"
+                                : " fails, but not with the failure for which it was saved: " + scenario.expect()
+                                        + ". Unless the code has changed since, "
+                                        + UnrepeatableException.CAUSES)
+                        + ".\n" + failure.get(),
+                failure.get().cause().orElse(null));
     }
 }

@@ -1,8 +1,11 @@
 package dev.seaworthy.junit;
 
+import dev.seaworthy.sim.testing.SimulationRunner;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -19,6 +22,12 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class TrialProvider implements TestTemplateInvocationContextProvider {
     /** The configuration parameter for the number of seeds of every test. */
     static final String SEEDS = "seaworthy.seeds";
+
+    /** The configuration parameter for the first seed of every test: a number, or {@code random}. */
+    static final String FROM = "seaworthy.from";
+
+    private static final System.Logger LOG = System.getLogger(SimulationTest.class.getName());
+    private static final long RANDOM_SEEDS = 1_000_000_000_000L;
 
     /** The configuration parameter for the folder of scenarios. */
     static final String SCENARIOS = "seaworthy.scenarios";
@@ -37,7 +46,7 @@ final class TrialProvider implements TestTemplateInvocationContextProvider {
         }
         SimulationTest test =
                 AnnotationSupport.findAnnotation(method, SimulationTest.class).orElseThrow();
-        long seeds = context.getConfigurationParameter(SEEDS, Long::valueOf).orElse(test.seeds());
+        long seeds = number(context, SEEDS).orElse(test.seeds());
         if (seeds < 1 || test.chunk() < 1) {
             throw new ExtensionConfigurationException(
                     method + " needs at least one seed, in chunks of at least one, not " + seeds + " in chunks of "
@@ -46,12 +55,46 @@ final class TrialProvider implements TestTemplateInvocationContextProvider {
         Path path = Path.of(context.getConfigurationParameter(SCENARIOS).orElse(test.folder()));
         String name = context.getRequiredTestClass().getSimpleName() + "." + method.getName();
         ScenarioFolder folder = new ScenarioFolder(path, name);
-        long last = test.from() + seeds - 1;
-        Trial.Sequence sequence = new Trial.Sequence(folder, test.shrinkTries(), last);
+        long first = firstSeed(context, name).orElse(test.from());
+        long last = first + seeds - 1;
+        long breakAt = number(context, SimulationRunner.BREAK_AT).orElse(0L);
+        if (breakAt > 0 && folder.saved().isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    SimulationRunner.BREAK_AT + " applies to saved scenarios, and " + name + " has none in " + path);
+        }
+        Trial.Sequence sequence = new Trial.Sequence(
+                folder,
+                test.shrinkTries(),
+                last,
+                breakAt,
+                context.getRequiredTestClass().getName() + "#" + method.getName());
         Stream<Trial> saved = folder.saved().stream().map(file -> Trial.ofSaved(sequence, file));
-        Stream<Trial> fresh = LongStream.iterate(test.from(), from -> from <= last, from -> from + test.chunk())
+        Stream<Trial> fresh = LongStream.iterate(first, from -> from <= last, from -> from + test.chunk())
                 .mapToObj(from -> Trial.ofSeeds(sequence, from, Math.min(last, from + test.chunk() - 1)));
         return Stream.concat(saved, fresh).map(Invocation::new);
+    }
+
+    private static Optional<Long> firstSeed(ExtensionContext context, String test) {
+        if (!context.getConfigurationParameter(FROM).map(String::strip).equals(Optional.of("random"))) {
+            return number(context, FROM);
+        }
+        long first = ThreadLocalRandom.current().nextLong(1, RANDOM_SEEDS);
+        LOG.log(System.Logger.Level.INFO, test + " runs new seeds; -D" + FROM + "=" + first + " repeats them");
+        return Optional.of(first);
+    }
+
+    private static Optional<Long> number(ExtensionContext context, String parameter) {
+        return context.getConfigurationParameter(parameter).map(text -> {
+            try {
+                return Long.valueOf(text.strip());
+            } catch (NumberFormatException e) {
+                throw new ExtensionConfigurationException(
+                        parameter + " is '" + text + "', expected a whole number"
+                                + (parameter.equals(FROM) ? " or 'random'" : ""),
+                        e);
+            }
+        });
     }
 
     /** One call of the method. */

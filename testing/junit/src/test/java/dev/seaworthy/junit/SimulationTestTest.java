@@ -1,18 +1,23 @@
 package dev.seaworthy.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +44,8 @@ class SimulationTestTest {
 
     private final List<String> reported = new ArrayList<>();
     private final List<String> messages = new ArrayList<>();
+    private final Map<String, String> parameters = new TreeMap<>();
+    private final List<Throwable> causes = new ArrayList<>();
     private final List<String> entries = new ArrayList<>();
 
     /** Run only by the tests below. Fails while {@link #broken} is set. */
@@ -49,6 +56,7 @@ class SimulationTestTest {
                     .workload(turn -> turn.chance(50) ? Adder.add(1 + turn.below(9)) : Adder.read())
                     .closing(Adder.read())
                     .model(Models.counter())
+                    .withoutScratchChecks()
                     .clients(2, 40));
         }
     }
@@ -65,11 +73,21 @@ class SimulationTestTest {
         }
     }
 
+    /** Sends a command that the counter cannot read. */
+    static class Throwing {
+        @SimulationTest(seeds = 1, shrinkTries = 5)
+        void aCounter(Trial trial) {
+            trial.run(Simulation.of(() -> new Adder(false)).workload(turn -> Call.command("add", new byte[] {'x'})));
+        }
+    }
+
     /** Has no queries. */
     static class WriteOnly {
         @SimulationTest(seeds = 2, chunk = 1)
         void aCounter(Trial trial) {
-            trial.run(Simulation.of(() -> new Adder(false)).workload(turn -> Adder.add(1)));
+            trial.run(Simulation.of(() -> new Adder(false))
+                    .workload(turn -> Adder.add(1))
+                    .withoutScratchChecks());
         }
     }
 
@@ -179,6 +197,28 @@ class SimulationTestTest {
     }
 
     @Test
+    void exceptionOfTheStateMachineIsTheCauseForTheSeedAndForItsScenario() {
+        execute(Throwing.class);
+        execute(Throwing.class);
+
+        assertEquals(2, causes.size());
+        causes.forEach(it -> assertTrue(Arrays.toString(it.getStackTrace()).contains("Adder.apply")));
+        assertTrue(messages.get(0).endsWith("-Dseaworthy.from=1 -Dseaworthy.seeds=1."), messages.get(0));
+    }
+
+    @Test
+    void firstSeedCanBeChosenOrDrawn() {
+        for (String from : List.of("70", "random", "random", "new")) {
+            parameters.put(TrialProvider.FROM, from);
+            execute(Idle.class);
+        }
+
+        assertEquals("FAILED seeds 70 to 70", reported.get(0));
+        assertNotEquals(reported.get(1), reported.get(2));
+        assertEquals("seaworthy.from is 'new', expected a whole number or 'random'", messages.get(3));
+    }
+
+    @Test
     void aMethodWithoutATrialIsRefused() {
         execute(Misused.class);
         assertTrue(messages.get(0).contains("needs one parameter, of type Trial"), messages::toString);
@@ -199,7 +239,8 @@ class SimulationTestTest {
         if (seeds.length > 0) {
             request.configurationParameter(TrialProvider.SEEDS, seeds[0]);
         }
-        LauncherDiscoveryRequest built = request.build();
+        LauncherDiscoveryRequest built =
+                request.configurationParameters(parameters).build();
         LauncherFactory.create().execute(built, new Notes());
     }
 
@@ -212,6 +253,7 @@ class SimulationTestTest {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             result.getThrowable().ifPresent(failure -> messages.add(String.valueOf(failure.getMessage())));
+            result.getThrowable().map(Throwable::getCause).ifPresent(causes::add);
             if (test.isTest()) {
                 reported.add(result.getStatus() + " " + test.getDisplayName());
             }

@@ -21,6 +21,7 @@ import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.Oracles;
@@ -151,7 +152,10 @@ public final class ClientPort {
             call.start().at(this, reply -> {
                 request.answered();
                 open.remove(number);
-                network.cluster.trace(node(), call.groupId(), () -> "ends " + call.name() + ": " + describe(reply));
+                network.cluster.trace(
+                        node(),
+                        call.groupId(),
+                        () -> "ends " + call.name() + ": " + describe(reply) + Stacks.inProduction(3));
                 checkMissing(call, reply, period);
                 client.accept(reply);
                 notifyIfDrained();

@@ -29,6 +29,9 @@ public interface ViolationSink {
         return "";
     }
 
+    /** Code under test has thrown. A violation in the same step gets this as its cause. */
+    default void onThrown(Throwable failure) {}
+
     /** Counts a case of a check, and returns whether the check applies to it: whether the excuse is null. */
     default boolean judges(Check check, String excuse) {
         return excuse == null;

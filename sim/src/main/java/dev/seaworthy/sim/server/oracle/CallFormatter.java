@@ -2,7 +2,11 @@ package dev.seaworthy.sim.server.oracle;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Range;
+import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.KvRequest;
@@ -16,13 +20,36 @@ import java.util.Locale;
 
 /** Describes calls for people. The records' own strings would show arrays by their identity. Stateless. */
 public final class CallFormatter {
+    /** How many classes of a stack reach from the end of a call to the decision about it. */
+    public static final int CLASSES_MAX = 4;
+
     private static final int LENGTH_MAX = 80;
 
     private CallFormatter() {}
 
     /** A request in a few words. */
     public static String of(Request<?> request) {
-        String format = format(request);
+        return shortened(format(request));
+    }
+
+    /** A valid command of the log. */
+    public static String ofCommand(byte[] command) {
+        if (CommittedLog.isForStore(command)) {
+            return shortened(CommandFormatter.of(KvCodec.decodeCommand(command)));
+        } else if (MemberCodec.isMeant(command)) {
+            return "'" + spaced(MemberCodec.decodeCommand(command).getClass().getSimpleName())
+                    + "' for a member's record";
+        }
+        return CommittedLog.isForApplication(command)
+                ? "'"
+                        + spaced(ApplicationCommand.decode(CompositeStateMachine.APPLICATION.remove(command))
+                                .getClass()
+                                .getSimpleName())
+                        + "' for the application"
+                : "enable large transactions";
+    }
+
+    private static String shortened(String format) {
         return format.length() <= LENGTH_MAX ? format : format.substring(0, LENGTH_MAX - 1) + "…";
     }
 

@@ -188,8 +188,11 @@ public final class CallRecord<R> {
 
     /** Reports a violation by this call. {@code what} continues a sentence whose subject is the call. */
     void report(ViolationSink sink, String property, String code, Object... what) {
-        String name = origin.client() == 0 ? "a call" : "c" + origin.client() + "." + origin.operation();
-        sink.report(
-                property, code, name, " (", CallFormatter.of(request()), ") at ", node(node), " ", Sentence.of(what));
+        sink.report(property, code, describe(), " at ", node(node), " ", Sentence.of(what));
+    }
+
+    public String describe() {
+        return (origin.client() == 0 ? "a call" : "c" + origin.client() + "." + origin.operation()) + " ("
+                + CallFormatter.of(request()) + ")";
     }
 }

@@ -1,0 +1,148 @@
+package dev.seaworthy.sim.scratch;
+
+import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.durable.Workspace;
+import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.storage.Directories;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.lang.management.ManagementFactory;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A JVM with the class path and the options of this one, which runs a {@link Sample}. */
+@OutsideTheWorld
+public final class SampleProcess {
+    private static final String MARKER = "the other JVM reports ";
+    private static final int SECONDS_MAX = 60;
+    private static final int MESSAGE_CHARS_MAX = 300;
+    private static final Predicate<String> IS_INHERITED = Pattern.compile(
+                    "^(-ea|-da|-Xss|--enable-|--add-(opens|exports)=java\\."
+                            + "|-D(?!com\\.sun\\.management|java\\.(class|security)|jdk\\.module))")
+            .asPredicate();
+
+    private SampleProcess() {}
+
+    /** Takes the folder of the files, and how many identity hashes to skip. */
+    public static void main(String[] arguments) throws Exception {
+        // The state machine may have started threads.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            System.getLogger("")
+                    .log(System.Logger.Level.ERROR, MARKER + Objects.requireNonNullElse(failure.getCause(), failure));
+            System.exit(1);
+        });
+        Path folder = Path.of(arguments[0]);
+        // Two JVMs would otherwise give out the same ones.
+        for (int left = Integer.parseInt(arguments[1]); left > 0; left--) {
+            int unused = System.identityHashCode(new Object());
+        }
+        Sample sample = (Sample) read(folder.resolve("sample"));
+        write(folder.resolve("effects"), sample.run(SampleProcess.class.getClassLoader(), () -> {}));
+        System.exit(0);
+    }
+
+    /**
+     * @param number distinguishes the processes of one sample
+     * @param loader that of the state machine
+     */
+    @SuppressWarnings("unchecked") // main writes this type
+    static List<List<String>> run(
+            Sample sample, int number, Locale locale, String zone, ClassLoader loader, Runnable progress)
+            throws Exception {
+        Path folder = Workspace.createRoot();
+        try {
+            write(folder.resolve("sample"), sample);
+            // A class path may exceed the length of a command line.
+            Path options = Files.writeString(
+                    folder.resolve("options"),
+                    "-cp \"" + classPath(loader).replace("\\", "\\\\").replace("\"", "\\\"") + "\"",
+                    Charset.forName(System.getProperty("native.encoding")));
+            List<String> command = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "@" + options,
+                    "-XX:TieredStopAtLevel=1"));
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(IS_INHERITED)
+                    .forEach(command::add);
+            command.addAll(List.of(
+                    "-Duser.language=" + locale.getLanguage(),
+                    "-Duser.country=" + locale.getCountry(),
+                    "-Duser.timezone=" + zone));
+            command.addAll(List.of(SampleProcess.class.getName(), folder.toString(), Integer.toString(number)));
+            ProcessBuilder builder = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(folder.resolve("log").toFile());
+            // Their options are among those of this JVM, and may open the port of a debugger.
+            builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+            await(builder.start(), folder.resolve("log"), progress);
+            return (List<List<String>>) read(folder.resolve("effects"));
+        } finally {
+            Directories.delete(folder);
+        }
+    }
+
+    private static void await(Process process, Path log, Runnable progress) throws IOException, InterruptedException {
+        try {
+            for (int tenths = 0; !process.waitFor(100, TimeUnit.MILLISECONDS); tenths++) {
+                progress.run();
+                if (tenths == 10 * SECONDS_MAX) {
+                    throw new IOException("it took more than " + SECONDS_MAX + " s");
+                }
+            }
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        if (process.exitValue() != 0) {
+            String output = Stacks.oneLine(new String(Files.readAllBytes(log), StandardCharsets.UTF_8));
+            throw new IOException(output.substring(
+                    output.contains(MARKER)
+                            ? output.lastIndexOf(MARKER)
+                            : Math.max(0, output.length() - MESSAGE_CHARS_MAX)));
+        }
+    }
+
+    /** Launchers keep the tests in the properties, or in class loaders of their own. */
+    private static String classPath(ClassLoader loader) throws URISyntaxException {
+        List<String> entries = new ArrayList<>();
+        Stream.of("java.class.path", "jdk.module.path")
+                .map(System::getProperty)
+                .filter(Objects::nonNull)
+                .forEach(entries::add);
+        for (ClassLoader each = loader; each != null; each = each.getParent()) {
+            for (URL url : each instanceof URLClassLoader it ? it.getURLs() : new URL[0]) {
+                entries.add(Path.of(url.toURI()).toString());
+            }
+        }
+        return String.join(File.pathSeparator, entries);
+    }
+
+    /** Only these two processes can open the folder. */
+    private static Object read(Path file) throws IOException, ClassNotFoundException {
+        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(Files.readAllBytes(file)))) {
+            return in.readObject();
+        }
+    }
+
+    private static void write(Path file, Object value) throws IOException {
+        try (ObjectOutputStream out = new ObjectOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            out.writeObject(value);
+        }
+    }
+}

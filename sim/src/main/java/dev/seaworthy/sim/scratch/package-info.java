@@ -1,0 +1,5 @@
+/**
+ * Runs a user's state machine without a cluster, in this JVM and in a second one. Start with
+ * {@link dev.seaworthy.sim.scratch.SecondJvm}.
+ */
+package dev.seaworthy.sim.scratch;

@@ -1,0 +1,183 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.narration.ReplicaTracer;
+import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.world.MachineClock;
+import dev.seaworthy.sim.world.ProtocolTriggers;
+import dev.seaworthy.sim.world.World;
+import java.util.function.Supplier;
+
+/**
+ * What members and hosts have in common in observing a replica in one process: informs the oracles of its group, fires
+ * the triggers of faults, and traces. Not thread safe.
+ */
+public final class ProtocolMonitor implements ReplicaObserver {
+    /** The process and the group around the replica. Its own checks follow those of this class. */
+    public interface Owner extends ReplicaObserver {
+        Oracles oracles();
+
+        DivergenceOracle divergences();
+
+        ProtocolTriggers triggers();
+
+        /** Null until it has been opened. */
+        Replica replica();
+
+        /** Notes the state at this index, for the report of a difference, and returns its digest. */
+        StateDigest stateAt(long index);
+
+        /** See {@link World#emit(Supplier)}. */
+        void emit(Supplier<RunEvent> event);
+
+        /** Returns false if the effect is not to be observed. */
+        boolean beforeEffect(Effect effect);
+
+        /** The same for a message. */
+        boolean beforeReceived(Message message);
+
+        /** The result of an entry, which a replica lacks if its database had the command already. */
+        byte[] resultOf(LogEntry entry, byte[] result, StateDigest state);
+
+        /** No other replica has applied this entry before. */
+        void onFirstApplied(LogEntry entry, byte[] result);
+    }
+
+    private final int node;
+    private final Owner owner;
+    private final Oracles oracles;
+    private final MachineClock clock;
+    private final StallOracle stalls;
+    private final ReplicaObserver tracer;
+    private final boolean startedAsDiverged;
+
+    public ProtocolMonitor(World world, Member member, HardState found, Owner owner, ViolationSink sink) {
+        this.owner = owner;
+        node = (int) member.nodeId();
+        oracles = owner.oracles();
+        clock = world.machine(node).clock();
+        stalls = new StallOracle(node, world.timeoutNanos(), sink);
+        tracer = world.isTraced() ? new ReplicaTracer(node, owner::emit, owner::replica) : ReplicaObserver.NONE;
+        startedAsDiverged = found.diverged();
+        owner.triggers().onStarted(member, found);
+    }
+
+    public void onTurnEnded() {
+        stalls.onTurnEnded(owner.replica(), clock.now(), oracles.committedIndex());
+    }
+
+    @Override
+    public void onEffect(Effect effect) {
+        if (owner.beforeEffect(effect)) {
+            oracles.onEffect(node, effect);
+            owner.onEffect(effect);
+            owner.triggers().onEffect(effect);
+            tracer.onEffect(effect);
+        }
+    }
+
+    @Override
+    public void onAppended(LogEntry entry) {
+        oracles.onAppended(node, entry);
+        if (owner.triggers().isLeading()) {
+            oracles.onLed(node, entry, clock.now());
+        }
+        owner.onAppended(entry);
+    }
+
+    @Override
+    public void onSent(Message message) {
+        oracles.onSent(node, message);
+        owner.triggers().onSent(message);
+        tracer.onSent(message);
+        owner.onSent(message);
+    }
+
+    @Override
+    public void onReceived(Message message) {
+        if (owner.beforeReceived(message)) {
+            stalls.onReceived(message, owner.replica().core());
+            oracles.onReceived(node, message);
+            owner.onReceived(message);
+            tracer.onReceived(message);
+        }
+    }
+
+    @Override
+    public void onDivergence(Divergence found) {
+        tracer.onDivergence(found);
+        owner.divergences().onReported(found, owner.replica().core().configuration());
+        owner.onDivergence(found);
+    }
+
+    @Override
+    public void onDiskCondition(DiskCondition condition) {
+        owner.onDiskCondition(condition);
+    }
+
+    @Override
+    public void onProbe(Enum<?> probe) {
+        tracer.onProbe(probe);
+        owner.onProbe(probe);
+    }
+
+    @Override
+    public void onSnapshotCaptured(EntryId last) {
+        tracer.onSnapshotCaptured(last);
+        owner.onSnapshotCaptured(last);
+    }
+
+    @Override
+    public void onRestored(SnapshotMeta snapshot) {
+        tracer.onRestored(snapshot);
+        owner.divergences().onRestored();
+        StateDigest state = owner.stateAt(snapshot.last().index());
+        oracles.onRestored(node, snapshot, state.high(), state.low());
+        owner.onRestored(snapshot);
+    }
+
+    @Override
+    public void onApplied(LogEntry entry, byte[] result) {
+        tracer.onApplied(entry, result);
+        owner.divergences().onApplied(node, entry, startedAsDiverged);
+        StateDigest state = owner.stateAt(entry.index());
+        byte[] known = result == null ? null : owner.resultOf(entry, result, state);
+        boolean isFirst = oracles.onApplied(node, entry, known, state.high(), state.low());
+        owner.onApplied(entry, known);
+        if (isFirst) {
+            owner.onFirstApplied(entry, known);
+        }
+    }
+
+    @Override
+    public void onStalled(boolean stalled) {
+        tracer.onStalled(stalled);
+        owner.onStalled(stalled);
+    }
+
+    @Override
+    public void onRollback(String evidence) {
+        tracer.onRollback(evidence);
+        owner.onRollback(evidence);
+    }
+
+    @Override
+    public void onRefused(Reason reason) {
+        tracer.onRefused(reason);
+        owner.onRefused(reason);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.seaworthy.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.junit.SimulationTest;
+import dev.seaworthy.junit.Trial;
+import dev.seaworthy.sim.testing.Failure;
+import dev.seaworthy.sim.testing.Simulation;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class ScratchChecksTest {
+    private static long setUpByTest;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    static final class OrderOfSet extends Tally {
+        @Override
+        long amount(byte[] command) {
+            // Each size has an order of its own, so that no two JVMs agree on all.
+            return List.copyOf(Set.copyOf(LongStream.range(0, 3 + Math.floorMod(count, 200))
+                            .boxed()
+                            .toList()))
+                    .hashCode();
+        }
+    }
+
+    static final class IdentityHash extends Tally {
+        private static final Object KEY = new Object();
+
+        @Override
+        long amount(byte[] command) {
+            return KEY.hashCode();
+        }
+    }
+
+    static class DefaultLocale extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return "title".toUpperCase(Locale.getDefault()).hashCode();
+        }
+    }
+
+    static final class DefaultZone extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return Instant.EPOCH.atZone(ZoneId.systemDefault()).getHour();
+        }
+    }
+
+    static final class NeedsSetUp extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return setUpByTest;
+        }
+    }
+
+    static final class Parsing extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return number(command);
+        }
+    }
+
+    static final class WithArgument extends DefaultLocale {
+        WithArgument(long start) {
+            count = start;
+        }
+    }
+
+    @Test
+    void whatDiffersBetweenProcessesFailsAndIsReplayed() {
+        for (Supplier<Tally> machines :
+                List.<Supplier<Tally>>of(OrderOfSet::new, IdentityHash::new, DefaultLocale::new, DefaultZone::new)) {
+            Simulation simulation = Tally.simulation(machines);
+            Failure failure = simulation.shrink(simulation.run().failures().get(0));
+
+            assertEquals("ProcessIndependence", failure.property());
+            assertEquals(
+                    "ProcessIndependence",
+                    simulation.replay(failure.scenario()).orElseThrow().property());
+        }
+        assertEquals(
+                "ProcessIndependence",
+                Tally.simulation(DefaultLocale::new, true)
+                        .run()
+                        .failures()
+                        .get(0)
+                        .property());
+    }
+
+    @Test
+    void correctStateMachinePassesWithoutAWarning() {
+        assertTrue(
+                Tally.simulation(Tally::new).onWarning(Assertions::fail).run().isClean());
+    }
+
+    @Test
+    void stateMachineThatTheOtherJvmCannotCreateIsNotBlamed() {
+        setUpByTest = 5;
+
+        assertTrue(
+                Tally.simulation(NeedsSetUp::new).onWarning(warnings::add).run().isClean());
+        assertTrue(Tally.simulation(() -> new WithArgument(1))
+                .onWarning(warnings::add)
+                .run()
+                .isClean());
+
+        assertLinesMatch(List.of(".*did not run.*not set up like.*", ".*did not run.*cannot create.*"), warnings);
+    }
+
+    @SimulationTest(seeds = 1, folder = "target/process-scenarios")
+    void otherJvmCreatesTheStateMachineThroughTheTest(Trial trial) {
+        try {
+            trial.run(Tally.simulation(() -> new WithArgument(1)));
+        } catch (AssertionError expected) {
+            warnings.add(expected.getMessage());
+        }
+
+        assertTrue(warnings.toString().contains("ProcessIndependence"), warnings::toString);
+    }
+
+    @Test
+    void emptyCommandThatThrowsIsAWarning() {
+        assertTrue(Tally.simulation(Parsing::new).onWarning(warnings::add).run().isClean());
+
+        assertLinesMatch(
+                List.of("apply fails for an empty command: java.nio.BufferUnderflowException at Tally.java:.*"),
+                warnings);
+    }
+}
