@@ -38,8 +38,8 @@ public final class Story {
 
     private static final int HEADLINE_CHARS_MAX = 220;
 
-    /** A run with more faults has not been shrunk, so that most of them do not matter. */
-    private static final int NEEDED_FAULTS_MAX = 16;
+    /** A run with more of these has not been shrunk, so that most of its faults do not matter. */
+    private static final int FAULT_CLAUSES_MAX = 40;
 
     private static final int NAMED_NODE = 12;
     private static final int NAMED_NUMBER = 15;
@@ -235,7 +235,7 @@ public final class Story {
         }
         List<Integer> faults =
                 order.stream().filter(i -> isFault(clauses.get(i))).toList();
-        if (faults.size() <= NEEDED_FAULTS_MAX) {
+        if (faults.size() <= FAULT_CLAUSES_MAX) {
             kept.addAll(faults);
         }
         List<Clause> chosen = new ArrayList<>();

@@ -201,10 +201,11 @@ const model = (() => {
         e.notes.push(`votes twice in term ${term}: it already voted for n${known.to} at ${millis(known.t)} ms`);
       } else votes.set(id + '/' + term, { to, t: e.t });
     }
-    if (fact === 'grants' && (n.diskTerm !== term || n.vote !== to)) {
+    // A later term on the disk rules out a second vote, too.
+    if (fact === 'grants' && (n.diskTerm < term || n.diskTerm === term && n.vote !== to)) {
       e.notes.push(`grants a vote that is not on its disk: the disk has term ${n.diskTerm}, ${n.vote ? 'vote for n' + n.vote : 'no vote'}`);
     }
-    if (fact === 'campaigns' && (n.diskTerm !== details[0] || n.vote !== id)) {
+    if (fact === 'campaigns' && (n.diskTerm < details[0] || n.diskTerm === details[0] && n.vote !== id)) {
       e.notes.push(`campaigns in term ${details[0]}, but its vote for itself is not on its disk: the disk has term ${n.diskTerm}, ${n.vote ? 'vote for n' + n.vote : 'no vote'}`);
     }
     if (fact === 'ack' && e.kind === 'sent') kept(e, n, details[0]);

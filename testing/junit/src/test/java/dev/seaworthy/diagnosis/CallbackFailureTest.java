@@ -97,15 +97,27 @@ class CallbackFailureTest {
             }
         };
 
-        assertEquals(
-                "NONDETERMINISTIC",
-                Tally.simulation(machines, inGroups)
-                        .run()
-                        .failures()
-                        .get(0)
-                        .violation()
-                        .signature()
-                        .culprit());
+        for (SeededSimulation simulation :
+                List.of(Tally.simulation(machines, inGroups), DurableTally.simulation(machines, inGroups))) {
+            assertEquals(
+                    "NONDETERMINISTIC",
+                    simulation.run().failures().get(0).violation().signature().culprit());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"open", "apply", "onTimer", "query", "commit", "readRecord", "sync", "checkpoint", "close"})
+    void exceptionOfADatabaseIsInTheFailure(String callback) {
+        for (boolean inGroups : List.of(false, true)) {
+            Failure failure = DurableTally.simulation(
+                            () -> failingIn(callback, CallbackFailureTest::parseBadDate), inGroups)
+                    .run()
+                    .failures()
+                    .get(0);
+
+            assertTrue(failure.cause().isPresent(), failure::toString);
+            assertTrue(failure.toString().contains("CallbackFailureTest.parseBadDate"), failure::toString);
+        }
     }
 
     @Test
