@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Reads and writes scenarios as JSON, with the fields named and ordered as in the records, and one fault per line.
@@ -139,8 +140,9 @@ public final class ScenarioJson {
         try {
             int format = format(json, source);
             if (!(MAPPER.readTree(json) instanceof ObjectNode tree)) {
-                // Fails, and names what was expected.
-                return MAPPER.readValue(json, Scenario.class);
+                // The parser names what was expected, but takes null for a value.
+                return Optional.ofNullable(MAPPER.readValue(json, Scenario.class))
+                        .orElseThrow(() -> exception(source, null, "null, expected an object", null));
             }
             if (format == Scenario.FORMAT) {
                 ScenarioDefaults.complete(tree, MAPPER);

@@ -219,6 +219,7 @@ class ScenarioJsonTest {
                         69,
                         "expect.culprit: the field is missing"),
                 () -> assertMistake(TEXT, "[]", 1, "expected an object with the fields format, seed"),
+                () -> assertMistake(TEXT, "null", 1, "null, expected an object"),
                 () -> assertMistake(TEXT, "", 1, ""));
     }
 
