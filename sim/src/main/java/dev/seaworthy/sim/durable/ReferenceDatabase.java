@@ -94,6 +94,17 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
     }
 
     private Void repeat(LogEntry entry, ScratchDatabase twin) throws Exception {
+        ScratchDatabase.Content found = twin.content();
+        boolean isBehind = found.index() < log.lastCommandUpTo(entry.index() - 1);
+        if (isBehind || !isRight(found)) {
+            (isBehind ? Mistake.SYNC_INCOMPLETE : Mistake.STATE_NOT_STORED)
+                    .report(
+                            workspace.sink(),
+                            "a copy of the files after the last sync() of the run ends at ",
+                            Sentence.index(found.index()),
+                            differenceAt(entry.index() - 1, found.state()));
+            return null;
+        }
         twin.apply(List.of(entry));
         String calls = HandlerCall.difference(
                 twin.machine().takeCalls(entry.index()), log.at(entry.index()).calls());

@@ -40,7 +40,8 @@ final class DrillObserver implements HostObserver {
         return new ReplicaTracer(
                 process.machine.id,
                 event -> cluster.emit(id.groupId(), () -> unlessHalt(event.get())),
-                () -> opened.get(id));
+                () -> opened.get(id),
+                HostNetwork::numberOf);
     }
 
     @Override

@@ -33,7 +33,6 @@ import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.RecordedMachine;
 import dev.seaworthy.sim.application.StateDescription;
 import dev.seaworthy.sim.durable.DurableNode;
-import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.narration.StoredEntries;
@@ -46,6 +45,7 @@ import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Adds the checks of a host to those of the {@link ProtocolMonitor} of one replica in one process. */
 final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener {
@@ -306,7 +306,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     @Override
     public void onSent(Message message) {
-        emit(() -> new MessageEvent.Queued(node, (int) message.to().nodeId(), HostNetwork.numberOf(message)));
         if (message instanceof Message.InstallSnapshot chunk) {
             group.onChange((int) chunk.to().nodeId());
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
@@ -353,7 +352,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     @Override
     public void onReceived(Message message) {
-        emit(() -> new MessageEvent.Arrived(node, HostNetwork.numberOf(message)));
         turns.onReceived(message);
         group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
     }
@@ -455,5 +453,10 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     @Override
     public void emit(Supplier<RunEvent> event) {
         cluster.emit(group.id, event);
+    }
+
+    @Override
+    public ToLongFunction<Message> frameNumbers() {
+        return HostNetwork::numberOf;
     }
 }

@@ -10,23 +10,32 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Passes what a replica does to the listener of a run, in a member or in a host. Not thread safe. */
 public final class ReplicaTracer implements ReplicaObserver {
     private final int node;
     private final Consumer<Supplier<RunEvent>> events;
     private final Supplier<Replica> replica;
+    private final ToLongFunction<Message> frameNumbers;
     private final EventEmitter emitter;
 
     /**
      * @param events calls its argument only if the run is traced; that may yield null
      * @param replica yields null until it has been opened
+     * @param frameNumbers connects the events of one message; null if the transport does that
      */
-    public ReplicaTracer(int node, Consumer<Supplier<RunEvent>> events, Supplier<Replica> replica) {
+    public ReplicaTracer(
+            int node,
+            Consumer<Supplier<RunEvent>> events,
+            Supplier<Replica> replica,
+            ToLongFunction<Message> frameNumbers) {
+        this.frameNumbers = frameNumbers;
         this.node = node;
         this.events = events;
         this.replica = replica;
@@ -43,10 +52,17 @@ public final class ReplicaTracer implements ReplicaObserver {
     @Override
     public void onSent(Message message) {
         events.accept(() -> emitter.sent(message));
+        if (frameNumbers != null) {
+            events.accept(() ->
+                    new MessageEvent.Queued(node, (int) message.to().nodeId(), frameNumbers.applyAsLong(message)));
+        }
     }
 
     @Override
     public void onReceived(Message message) {
+        if (frameNumbers != null) {
+            events.accept(() -> new MessageEvent.Arrived(node, frameNumbers.applyAsLong(message)));
+        }
         events.accept(() -> emitter.received(message, replica.get().core()));
     }
 

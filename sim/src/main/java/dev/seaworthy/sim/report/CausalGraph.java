@@ -87,8 +87,7 @@ final class CausalGraph {
             client(causes, number, atNanos, ofClient);
         } else if (event instanceof Received received) {
             add(causes, sent.getOrDefault(arrived, -1));
-            // A drill does not number its frames.
-            arrived = -1;
+
             counts(number, received);
         } else if (event instanceof Synced synced) {
             synced(causes, synced);

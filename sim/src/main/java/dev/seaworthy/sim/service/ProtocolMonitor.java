@@ -21,6 +21,7 @@ import dev.seaworthy.sim.world.MachineClock;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * What members and hosts have in common in observing a replica in one process: informs the oracles of its group, fires
@@ -43,6 +44,11 @@ public final class ProtocolMonitor implements ReplicaObserver {
 
         /** See {@link World#emit(Supplier)}. */
         void emit(Supplier<RunEvent> event);
+
+        /** See {@link ReplicaTracer}. */
+        default ToLongFunction<Message> frameNumbers() {
+            return null;
+        }
 
         /** Returns false if the effect is not to be observed. */
         boolean beforeEffect(Effect effect);
@@ -71,7 +77,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
         oracles = owner.oracles();
         clock = world.machine(node).clock();
         stalls = new StallOracle(node, world.timeoutNanos(), sink);
-        tracer = world.isTraced() ? new ReplicaTracer(node, owner::emit, owner::replica) : ReplicaObserver.NONE;
+        tracer = world.isTraced()
+                ? new ReplicaTracer(node, owner::emit, owner::replica, owner.frameNumbers())
+                : ReplicaObserver.NONE;
         startedAsDiverged = found.diverged();
         owner.triggers().onStarted(member, found);
     }

@@ -4,6 +4,7 @@ import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.scenario.ActionKind;
+import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.MembershipAction;
@@ -62,6 +63,8 @@ public final class UnusedInput implements RunSink {
                 warnings.add("workload and operations are ignored with hosts: add steps of the kind CALLS");
             }
         } else if (scenario.operations() != null
+                // A test saves both if its shrinking ends early.
+                && !scenario.profile().startsWith(ApplicationScenarios.OF_USER)
                 && scenario.workload().operationsPerClient()
                         > 1
                                 + scenario.operations().stream()

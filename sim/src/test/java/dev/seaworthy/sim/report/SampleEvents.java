@@ -70,6 +70,8 @@ final class SampleEvents {
             return List.of(sample(list.getActualTypeArguments()[0], name));
         } else if (type == String.class) {
             return name.equals("role") ? "LEADER" : name;
+        } else if (type == Throwable.class) {
+            return new IllegalStateException(name);
         } else if (type == boolean.class) {
             return true;
         } else if (type == int.class || type == long.class) {

@@ -54,7 +54,7 @@ class GroupSimulationTest {
         assertEquals(
                 failure.violation(),
                 counters(offByOne).replay(failure.scenario()).orElseThrow().violation());
-        assertTrue(counters(offByOne).report(failure, "a test").contains("only group"));
+        assertTrue(counters(offByOne).report(failure, "a test").contains("only the protocol of group"));
     }
 
     @Test

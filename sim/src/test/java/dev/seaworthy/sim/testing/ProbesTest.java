@@ -49,7 +49,7 @@ class ProbesTest {
 
     @Test
     void storeReportsTheProbesOfReplicaAndServer() {
-        Totals totals = Simulation.ofStore().seeds(1, SEEDS).run().totals();
+        Totals totals = Simulation.ofStore().seeds(1, 3 * SEEDS).run().totals();
         assertTrue(totals.probes().get("ReplicaProbe.LOG_TRUNCATED") > 0, totals::toString);
         assertTrue(totals.probes().get("ServerProbe.FORWARDED_WRITE_LOST") > 0, totals::toString);
     }

@@ -35,6 +35,7 @@ class CallbackFailureTest {
         };
     }
 
+    @SuppressWarnings("AlwaysThrows") // that is the planted mistake
     private static void parseBadDate() {
         LocalDate unused = LocalDate.parse("2026-02-30");
     }
