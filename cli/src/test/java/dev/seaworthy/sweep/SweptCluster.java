@@ -10,6 +10,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -27,14 +28,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/** Hosts on a network without faults, in virtual time. Group 1 has the series 'a', group 2 has 'b', and so on. */
+/** Hosts in virtual time. Group 1 has the series 'a', group 2 has 'b', and so on. */
 final class SweptCluster {
     private static final long TIMEOUT_NANOS = 3 * HostOptions.DEFAULT.limits().electionTimeoutMaxNanos();
 
     final boolean isDurable;
     long now;
+
+    Predicate<Bundle.Item> delivers = item -> true;
 
     /** Those of host 1, whose end also ends the operator's command. */
     private final Faults faults;

@@ -84,7 +84,10 @@ final class SweptHost implements DirectConnection.Host, HostStart.Listener {
                 DigestOptions.DEFAULT,
                 new HostPorts(
                         opened.storage(),
-                        (to, items, bundler) -> cluster.send(to, InFlightFrame.joined(bundler.bundle(items))),
+                        (to, items, bundler) -> cluster.send(
+                                to,
+                                InFlightFrame.joined(bundler.bundle(
+                                        items.stream().filter(cluster.delivers).toList()))),
                         cluster.isDurable ? databases : inMemory,
                         new HostObserver() {}));
         core = new GroupServerCore(host, clusterId(), running, (node, address) -> {}, RequestObserver.NONE);
