@@ -74,6 +74,10 @@ public final class CrashViolation {
             if (failure instanceof LinkageError misfit && !(failure instanceof ExceptionInInitializerError)) {
                 throw misfit;
             }
+            if (failure instanceof IllegalStateException stopped
+                    && stopped.getCause() instanceof InterruptedException) {
+                throw stopped;
+            }
             return Optional.of(of(failure));
         }
     }

@@ -46,6 +46,11 @@ final class ScenarioDefaults {
         fillNumbered(scenario.path("faults"), defaults.get("fault"), defaults.get("trigger"));
         fillNumbered(scenario.path("actions"), defaults.get("action"), defaults.get("trigger"));
         convertDurations(scenario);
+        if (scenario.hasNonNull("hosts") && scenario.get("network") instanceof ObjectNode network) {
+            long nanos = network.path("delayMinNanos").asLong()
+                    + 2 * network.path("delayMeanNanos").asLong();
+            network.putIfAbsent("delayMaxNanos", LongNode.valueOf(Math.max(1, nanos)));
+        }
     }
 
     private static void fillNumbered(JsonNode list, JsonNode defaults, JsonNode trigger) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -38,6 +39,10 @@ public final class SampleProcess {
                             + "|-D(?!com\\.sun\\.management|java\\.(class|security)|jdk\\.module))")
             .asPredicate();
 
+    /** The others describe one JVM. */
+    private static final Predicate<String> IS_OF_APPLICATION =
+            Pattern.compile("^(?!(java|jdk|sun|com\\.sun|user)\\.)").asPredicate();
+
     private SampleProcess() {}
 
     /** Takes the folder of the files, and how many identity hashes to skip. */
@@ -53,6 +58,7 @@ public final class SampleProcess {
         for (int left = Integer.parseInt(arguments[1]); left > 0; left--) {
             int unused = System.identityHashCode(new Object());
         }
+        System.getProperties().putAll((Properties) read(folder.resolve("properties")));
         Sample sample = (Sample) read(folder.resolve("sample"));
         write(folder.resolve("effects"), sample.run(SampleProcess.class.getClassLoader(), () -> {}));
         System.exit(0);
@@ -69,6 +75,11 @@ public final class SampleProcess {
         Path folder = Workspace.createRoot();
         try {
             write(folder.resolve("sample"), sample);
+            Properties properties = new Properties();
+            System.getProperties().stringPropertyNames().stream()
+                    .filter(IS_OF_APPLICATION)
+                    .forEach(name -> properties.setProperty(name, System.getProperty(name, "")));
+            write(folder.resolve("properties"), properties);
             // A class path may exceed the length of a command line.
             Path options = Files.writeString(
                     folder.resolve("options"),

@@ -31,10 +31,9 @@ import java.util.stream.IntStream;
 final class ScratchChecks {
 
     private static final int CALLS_PER_CLIENT = 150;
-    private static final WorkloadSpec WORKLOAD =
-            new WorkloadSpec(2, CALLS_PER_CLIENT, 1, 0, 0, 0, 1, 1, 1, null, null, null, null);
 
     private final UserSubject subject;
+    private final WorkloadSpec workload;
     private final ScratchMachine.Factory machines;
     private final Consumer<String> warnings;
     private final List<ScratchMachine.Input> inputs = new ArrayList<>();
@@ -45,10 +44,15 @@ final class ScratchChecks {
         T run(Runnable progress) throws Exception;
     }
 
-    ScratchChecks(UserSubject subject, ScratchMachine.Factory machines, Consumer<String> warnings) {
+    ScratchChecks(UserSubject subject, ScratchMachine.Factory machines, Settings settings) {
         this.subject = subject;
         this.machines = machines;
-        this.warnings = warnings;
+        warnings = settings.warnings();
+        int calls = settings.callsPerClient() == 0
+                ? CALLS_PER_CLIENT
+                : Math.min(CALLS_PER_CLIENT, settings.callsPerClient());
+        workload =
+                new WorkloadSpec(settings.clients() == 1 ? 1 : 2, calls, 1, 0, 0, 0, 1, 1, 1, null, null, null, null);
     }
 
     /** See {@link SecondJvm#compare}. */
@@ -63,7 +67,7 @@ final class ScratchChecks {
                         .compare(origin, hasFailedBefore)
                         .orElse(null),
                 failure -> "the check in a second JVM did not run: " + failure.getMessage()));
-        if (type.isPresent() && difference.isEmpty()) {
+        if (type.isPresent() && difference.isEmpty() && !hasFailedBefore) {
             truncateCommands();
         }
         return difference.map(
@@ -71,12 +75,14 @@ final class ScratchChecks {
     }
 
     private Class<?> drawSample(ScratchMachine machine, long seed, Runnable progress) throws Exception {
-        List<Script> scripts = IntStream.rangeClosed(1, WORKLOAD.clients())
-                .mapToObj(client -> subject.script(client, WORKLOAD, new KeyedRandom(seed)))
+        List<Script> scripts = IntStream.rangeClosed(1, workload.clients())
+                .mapToObj(client -> subject.script(client, workload, new KeyedRandom(seed)))
                 .toList();
         machine.subscribe((topic, payload) -> scripts.forEach(it -> it.onEvent(topic, payload)));
-        for (int number = 0; number < CALLS_PER_CLIENT + subject.closing().size(); number++) {
-            if (number == 2 * CALLS_PER_CLIENT / 3) {
+        for (int number = 0;
+                number < workload.operationsPerClient() + subject.closing().size();
+                number++) {
+            if (number == 2 * workload.operationsPerClient() / 3) {
                 call(machine, new ScratchMachine.Input(ScratchMachine.Kind.TIMERS, new byte[0], 1, "the next timers"));
             }
             for (Script script : scripts) {

@@ -166,7 +166,10 @@ public final class SimulationRunner {
         if (!(subject instanceof UserSubject user && settings.checksScratch())) {
             return Optional.empty();
         }
-        return new ScratchChecks(user, machines(), settings.warnings())
+        Settings strict = settings.withWarnings(reason -> {
+            throw new InvalidTestException("the saved failure cannot be replayed: " + reason, null);
+        });
+        return new ScratchChecks(user, machines(), scenario.expect() == null ? settings : strict)
                 .run(scenario.seed(), origin, scenario.expect() != null)
                 .map(found -> withoutRun(
                         scenario.expecting(found.signature()),

@@ -93,4 +93,11 @@ class HandwrittenScenarioTest {
         ScenarioRun.run(scenario, unused);
         return unused.warnings();
     }
+
+    @Test
+    void longestDelayOfHostsFollowsTheGivenOnes() {
+        Scenario scenario = ScenarioJson.read("""
+                {"hosts": {}, "network": {"delayMinNanos": "10ms", "delayMeanNanos": "50ms"}}""", "test");
+        assertEquals(110_000_000, scenario.network().delayMaxNanos());
+    }
 }

@@ -4,6 +4,7 @@ import dev.seaworthy.sim.scratch.MachineSource;
 import dev.seaworthy.sim.scratch.ScratchMachine;
 import dev.seaworthy.sim.testing.SeededSimulation;
 import dev.seaworthy.sim.testing.SimulationRunner;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,7 +35,13 @@ public final class TestMethodSource implements MachineSource {
     public ScratchMachine.Factory find(String argument, ClassLoader loader) throws Exception {
         String[] names = argument.split("#", -1);
         Class<?> test = loader.loadClass(names[0]);
-        if (needsJunit(test)) {
+        Method method =
+                ReflectionSupport.findMethod(test, names[1], Trial.class).orElseThrow();
+        // One extension is that of SimulationTest.
+        if (needsJunit(test)
+                || AnnotationSupport.findRepeatableAnnotations(method, ExtendWith.class)
+                                .size()
+                        > 1) {
             throw new IllegalStateException(test.getSimpleName()
                     + " has lifecycle methods, extensions or annotated fields, and the state"
                     + " machine's constructor needs arguments: move the test to a class without those");
@@ -47,10 +54,7 @@ public final class TestMethodSource implements MachineSource {
             }
         });
         try {
-            ReflectionSupport.invokeMethod(
-                    ReflectionSupport.findMethod(test, names[1], Trial.class).orElseThrow(),
-                    ReflectionSupport.newInstance(test),
-                    trial);
+            ReflectionSupport.invokeMethod(method, ReflectionSupport.newInstance(test), trial);
         } catch (FoundError found) {
             return SimulationRunner.of(simulations.get(simulations.size() - 1)).machines();
         }

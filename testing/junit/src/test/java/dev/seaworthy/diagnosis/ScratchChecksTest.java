@@ -2,15 +2,19 @@ package dev.seaworthy.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.junit.SimulationTest;
 import dev.seaworthy.junit.Trial;
+import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Failure;
+import dev.seaworthy.sim.testing.InvalidTestException;
 import dev.seaworthy.sim.testing.Simulation;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -19,6 +23,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 
 @Tag("slow")
 class ScratchChecksTest {
@@ -139,5 +145,60 @@ class ScratchChecksTest {
         assertLinesMatch(
                 List.of("apply fails for an empty command: java.nio.BufferUnderflowException at Tally.java:.*"),
                 warnings);
+    }
+
+    static final class ConfiguredZone extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return System.getProperty("tally.zone", ZoneId.systemDefault().getId())
+                    .hashCode();
+        }
+    }
+
+    @Test
+    void otherJvmsGetThePropertiesThatTheTestHasSet() {
+        System.setProperty("tally.zone", "Europe/Paris");
+        assertTrue(Tally.simulation(ConfiguredZone::new)
+                .onWarning(Assertions::fail)
+                .run()
+                .isClean());
+    }
+
+    @Test
+    void savedFailureThatCannotBeCheckedDoesNotPass() {
+        Failure saved = Tally.simulation(DefaultLocale::new).run().failures().get(0);
+        assertThrows(
+                InvalidTestException.class,
+                () -> Tally.simulation(() -> new WithArgument(1)).replay(saved.scenario()));
+    }
+
+    @Test
+    void sampleStaysWithinTheClientsAndCallsOfTheTest() {
+        List<List<Call>> calls = List.of(Collections.nCopies(20, Call.command("add", new byte[Long.BYTES])));
+        Simulation simulation = Simulation.of(Tally::new)
+                .clients(1, 20)
+                .seeds(1, 1)
+                .workload(turn -> calls.get(turn.client() - 1).get((int) turn.number()));
+        assertTrue(simulation.onWarning(Assertions::fail).run().isClean());
+    }
+
+    static final class Fixture implements Extension {}
+
+    @ExtendWith(Fixture.class)
+    @SimulationTest(seeds = 1, folder = "target/process-scenarios")
+    void methodWithAnExtensionIsNotCalledWithoutIt(Trial trial) {
+        trial.run(Tally.simulation(() -> new WithArgument(1)).onWarning(warnings::add));
+        assertLinesMatch(List.of(".*did not run.*extensions.*"), warnings);
+    }
+
+    @Test
+    void interruptionIsNoViolation() {
+        Simulation simulation = Tally.simulation(Tally::new);
+        Thread.currentThread().interrupt();
+        try {
+            assertThrows(IllegalStateException.class, () -> simulation.replay(simulation.scenario(1)));
+        } finally {
+            assertTrue(Thread.interrupted());
+        }
     }
 }
