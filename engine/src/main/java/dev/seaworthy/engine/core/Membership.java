@@ -79,6 +79,12 @@ final class Membership {
                 return Reason.NOT_CAUGHT_UP;
             }
         }
+        if (change.target().voters().stream()
+                .anyMatch(it -> !state.configuration().voters().contains(it)
+                        && !leader.progressOf(it).mayVote())) {
+            // Its next reply shows whether it was rolled back, and the change can wait for that.
+            return Reason.VOTERS_MISSING;
+        }
         if (needsNewRelease(change) && someoneLacksIt()) {
             state.probes.hit(ReplicaProbe.CHANGE_NEEDS_UPGRADE);
             return Reason.CAPABILITY_MISSING;

@@ -124,16 +124,21 @@ final class Progress {
         return incarnation > 0 && recovered() == incarnation && readSequence <= recoveryReadSequence;
     }
 
-    /** Whether the member knows that it has recovered, if it ever had to. Until then it refuses every vote. */
+    /** False also after a reply that suggests a rollback, until a later one shows that it was only delayed. */
     boolean mayVote() {
-        return !mayBeRolledBack && (incarnation == 0 || incarnation > 0 && readSequence > recoveryReadSequence);
+        return !mayBeRolledBack && hasRecovered();
+    }
+
+    /** Whether the member knows that it has recovered, if it ever had to. Until then it refuses every vote. */
+    private boolean hasRecovered() {
+        return incarnation == 0 || incarnation > 0 && readSequence > recoveryReadSequence;
     }
 
     /** Whether the member may become a voter: its rounds are short (thesis §4.2.1), or it is as fast as the quorum. */
     boolean isCaughtUp(long lastIndex, long nowNanos, long roundMaxNanos) {
         // The current round must not have taken too long already.
         boolean hasShortRounds = caughtUp && (matchIndex >= lastIndex || nowNanos - catchUpSinceNanos <= roundMaxNanos);
-        return mayVote() && (hasShortRounds || commitLag.isAtMost(roundMaxNanos, nowNanos));
+        return hasRecovered() && (hasShortRounds || commitLag.isAtMost(roundMaxNanos, nowNanos));
     }
 
     /** Whether a reply comes from an earlier incarnation than the member's current one. */
