@@ -43,7 +43,11 @@ public final class InheritedLog {
         if (isCommand && !isMalformed && !MemberCodec.isMeant(entry.payload())) {
             execute(entry.payload());
         } else {
-            append(EntryKind.NOOP, new byte[0]);
+            long index = append(EntryKind.NOOP, new byte[0]).index();
+            if (isCommand && !MemberCodec.isMeant(entry.payload())) {
+                // Even a malformed command is the last one that the store has applied.
+                expected.machine.apply(index, timeNanos, entry.payload());
+            }
         }
     }
 
