@@ -64,7 +64,7 @@ final class SweptHost implements DirectConnection.Host, HostStart.Listener {
         backups = new HostBackups(data, opened.budget());
         Member self = start.identity().member();
         RunningApplications running =
-                new RunningApplications(Long.MAX_VALUE, Long.MAX_VALUE, group -> new ServerObserver() {});
+                new RunningApplications(Long.MAX_VALUE, Long.MAX_VALUE, group -> new ServerObserver() {}, () -> 0);
         databases = new DurableGroups(
                 new DurableGroups.Host(clusterId(), self.nodeId(), data, tasks::add, running, new Meters()),
                 opened.budget(),

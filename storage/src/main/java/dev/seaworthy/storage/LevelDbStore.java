@@ -11,6 +11,7 @@ import dev.seaworthy.storage.leveldb.LevelDbOpener;
 import dev.seaworthy.storage.leveldb.LevelDbPageCache;
 import dev.seaworthy.storage.leveldb.LevelDbReclaimer;
 import dev.seaworthy.storage.leveldb.LevelDbScan;
+import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import dev.seaworthy.storage.leveldb.LevelDbTruncator;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
@@ -407,6 +408,12 @@ public final class LevelDbStore implements OrderedStore {
         } finally {
             scans--;
         }
+    }
+
+    /** Pins the present contents. May be called by any thread while the store is open. */
+    public LevelDbSnapshot snapshot() {
+        requireUsable();
+        return new LevelDbSnapshot(db, this::readFailure);
     }
 
     @Override

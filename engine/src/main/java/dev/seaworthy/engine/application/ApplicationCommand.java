@@ -77,8 +77,11 @@ public sealed interface ApplicationCommand {
         }
     }
 
-    /** Decodes a command. Malformed bytes become a {@link Submit}, which the sessions then reject. */
-    static ApplicationCommand decode(byte[] bytes) {
+    /**
+     * Decodes a command, without its stamp. Malformed bytes become a {@link Submit}, which the sessions then reject.
+     */
+    static ApplicationCommand decode(byte[] entry) {
+        byte[] bytes = StampedCommand.decode(entry).command();
         int headerBytes = 1 + Integer.BYTES;
         int number = bytes.length < headerBytes ? 0 : ByteBuffer.wrap(bytes).getInt(1);
         if (number > 1 && bytes[0] == Submit.TAG) {

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import dev.seaworthy.engine.session.SessionedStateMachine;
@@ -17,6 +18,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 
 /**
  * Applies {@link ApplicationCommand}s to a user's state machine, and keeps its sessions, timers, events and version.
@@ -37,6 +39,11 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
     private final int supportedVersion;
     private ApplicationView view = ApplicationView.INITIAL;
     private int commandVersion;
+
+    /** That of the last command; null if it had none. */
+    private LeaderStamp stamp;
+
+    private long schemaIndex;
 
     /** The digest of the timers and events of the last command. */
     private long effects;
@@ -61,7 +68,9 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
     @Override
     public byte[] apply(long index, long timeNanos, byte[] bytes) {
         effects = 0;
-        ApplicationCommand command = ApplicationCommand.decode(bytes);
+        StampedCommand stamped = StampedCommand.decode(bytes);
+        stamp = stamped.stamp();
+        ApplicationCommand command = ApplicationCommand.decode(stamped.command());
         if (command instanceof ApplicationCommand.Submit submit) {
             commandVersion = submit.version();
             return sessions.apply(
@@ -88,7 +97,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
             if (timer == null || timer.deadlineNanos() > timeNanos) {
                 return;
             }
-            EntryContext context = new EntryContext(index, timeNanos, 1, view, limits);
+            EntryContext context = new EntryContext(new EntryContext.Entry(index, timeNanos, 1, stamp), view, limits);
             context.cancel(timer.id());
             try {
                 ((CommandHandler) inner).onTimer(context, timer.id());
@@ -101,6 +110,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
 
     private void close(EntryContext context) {
         view = context.close();
+        schemaIndex = stamp == null || stamp.schema().isEmpty() ? schemaIndex : context.index();
         effects = Digest.mix(effects + context.effects());
     }
 
@@ -191,6 +201,16 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
         return limits;
     }
 
+    @Override
+    public Optional<String> stampSchema() {
+        return inner instanceof InMemoryStateMachine handler ? handler.stampSchema(view.version()) : Optional.empty();
+    }
+
+    @Override
+    public long schemaIndex() {
+        return schemaIndex;
+    }
+
     /** The sessions, for inspection only. */
     public SessionedStateMachine sessions() {
         return sessions;
@@ -233,10 +253,18 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
     }
 
     /** Gives a context to each command that the sessions let through. */
-    private final class WithContext implements StateMachine {
+    private final class WithContext implements StateMachine, Digested {
+        @Override
+        public StateDigest digest() {
+            return inner instanceof Digested own
+                    ? own.digest()
+                    : StateDigest.of(new Digest().add(Encodable.toBytes(inner.snapshot()::writeTo)));
+        }
+
         @Override
         public byte[] apply(long index, long timeNanos, byte[] command) {
-            EntryContext context = new EntryContext(index, timeNanos, commandVersion, view, limits);
+            EntryContext context =
+                    new EntryContext(new EntryContext.Entry(index, timeNanos, commandVersion, stamp), view, limits);
             try {
                 byte[] result = ((CommandHandler) inner).apply(context, command);
                 close(context);

@@ -2,9 +2,11 @@ package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.engine.machine.LeaderStamp;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The context of one call of a handler. It collects the call's effects in a new view. Not thread safe. */
 final class EntryContext implements CommandContext {
@@ -12,9 +14,10 @@ final class EntryContext implements CommandContext {
     private static final int CANCEL = 2;
     private static final int PUBLISH = 3;
 
-    private final long index;
-    private final long timeNanos;
-    private final int commandVersion;
+    /** @param stamp null if there is none */
+    record Entry(long index, long timeNanos, int commandVersion, LeaderStamp stamp) {}
+
+    private final Entry entry;
     private final ApplicationLimits limits;
     private ApplicationView view;
     private boolean closed;
@@ -22,22 +25,20 @@ final class EntryContext implements CommandContext {
     /** Null until there is an effect. */
     private Digest effects;
 
-    EntryContext(long index, long timeNanos, int commandVersion, ApplicationView view, ApplicationLimits limits) {
-        this.index = index;
-        this.timeNanos = timeNanos;
-        this.commandVersion = commandVersion;
+    EntryContext(Entry entry, ApplicationView view, ApplicationLimits limits) {
+        this.entry = entry;
         this.view = view;
         this.limits = limits;
     }
 
     @Override
     public long index() {
-        return index;
+        return entry.index();
     }
 
     @Override
     public long timeNanos() {
-        return timeNanos;
+        return entry.timeNanos();
     }
 
     @Override
@@ -47,13 +48,19 @@ final class EntryContext implements CommandContext {
 
     @Override
     public int commandVersion() {
-        return commandVersion;
+        return entry.commandVersion();
+    }
+
+    @Override
+    public Optional<LeaderStamp> stamp() {
+        return Optional.ofNullable(entry.stamp());
     }
 
     @Override
     public void schedule(String timerId, Duration delay) {
         requireOpen();
         Objects.requireNonNull(timerId, "timerId");
+        long timeNanos = entry.timeNanos();
         // A delay from a client's command must not overflow, which would halt every member.
         boolean overflows = delay.compareTo(Duration.ofNanos(Long.MAX_VALUE - timeNanos)) > 0;
         long deadline = overflows ? Long.MAX_VALUE : timeNanos + (delay.isNegative() ? 0 : delay.toNanos());
@@ -94,7 +101,7 @@ final class EntryContext implements CommandContext {
 
     private void requireOpen() {
         if (closed) {
-            throw new IllegalStateException("the CommandContext of entry " + index
+            throw new IllegalStateException("the CommandContext of entry " + index()
                     + " is used after its call has returned: use the context of the current command or timer");
         }
     }

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An application as its replica sees it, in memory or on disk: a state machine for {@link ApplicationCommand}s. Called
@@ -27,6 +28,14 @@ public interface HostedApplication extends StateMachine, DigestSource.Provider {
     int supportedVersion();
 
     ApplicationLimits limits();
+
+    /** See {@link dev.seaworthy.engine.machine.CommandHandler#stampSchema}. */
+    Optional<String> stampSchema();
+
+    /** The last entry whose schema only a snapshot can preserve for the next start; 0 if there is none. */
+    default long schemaIndex() {
+        return 0;
+    }
 
     /** The {@link Capabilities} that the replica has to announce for it. */
     default int capabilities() {

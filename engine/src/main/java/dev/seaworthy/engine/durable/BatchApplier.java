@@ -5,11 +5,14 @@ import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.durable.Database.Result;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Applies commands to the database ahead of the replica, one batch at a time, and keeps their results until the replica
@@ -24,6 +27,8 @@ final class BatchApplier {
     private long lastCommand;
     private ApplicationView view;
     private RetainedAnswers retained;
+    private DurableStateMachine machine;
+    private OptionalLong stateDigest;
     private boolean applying;
 
     BatchApplier(DatabaseHandle database, CommandPrefix prefix, DurableLimits limits, DurableObserver observer) {
@@ -39,6 +44,8 @@ final class BatchApplier {
         lastCommand = database.get().lastCommand();
         view = database.get().application().view();
         retained = database.get().application().answers();
+        machine = database.get().machine();
+        stateDigest = database.get().stateDigest();
     }
 
     /** The index of the last command that the database has committed. */
@@ -52,6 +59,14 @@ final class BatchApplier {
 
     RetainedAnswers answers() {
         return retained;
+    }
+
+    OptionalLong stateDigest() {
+        return stateDigest;
+    }
+
+    Optional<String> stampSchema() {
+        return machine.stampSchema(view.version());
     }
 
     boolean isApplying() {

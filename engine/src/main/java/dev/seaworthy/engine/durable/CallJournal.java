@@ -5,6 +5,7 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.machine.LeaderStamp;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Records the result and the effects of each call of a database, and replays them in its place. Sessions, timers and
@@ -134,6 +136,11 @@ final class CallJournal implements InMemoryStateMachine {
         @Override
         public int commandVersion() {
             return context.commandVersion();
+        }
+
+        @Override
+        public Optional<LeaderStamp> stamp() {
+            return context.stamp();
         }
 
         @Override

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
  * An open {@link DurableStateMachine} with the sessions, timers and events that its records hold. Synchronous, so tools
@@ -26,7 +27,7 @@ public final class Database {
     private static final byte[] NOTHING = {};
 
     /** @param effects see {@link ApplicationStateMachine#lastEffects} */
-    record Result(long index, byte[] bytes, long effects) {}
+    record Result(long index, byte[] bytes, long effects, OptionalLong state) {}
 
     private final DurableStateMachine machine;
     private final CallJournal journal;
@@ -35,6 +36,7 @@ public final class Database {
     private int nextSlot;
     private long snapshotBytes;
     private long deltaBytes;
+    private OptionalLong state = OptionalLong.empty();
     private volatile long visibleIndex;
 
     private Database(DurableStateMachine machine, ApplicationLimits applicationLimits, DurableLimits limits) {
@@ -51,6 +53,7 @@ public final class Database {
         try {
             Database database = new Database(machine, applicationLimits, limits);
             database.readRecords();
+            database.state = machine.stateDigest();
             return database;
         } catch (Exception e) {
             try {
@@ -136,12 +139,13 @@ public final class Database {
         for (LogEntry entry : batch) {
             byte[] command = prefix.remove(entry.payload());
             byte[] result = application.apply(entry.index(), entry.timeNanos(), command);
-            results.add(new Result(entry.index(), result, application.lastEffects()));
+            state = machine.stateDigest();
+            results.add(new Result(entry.index(), result, application.lastEffects(), state));
             delta.writeLong(entry.index());
             delta.writeLong(entry.timeNanos());
             Encodable.writeBytes(delta, withoutUserBytes(command));
             journal.drainTo(delta);
-            if (body.size() >= limits.batchBytesMax()) {
+            if (body.size() >= limits.batchBytesMax() || machine.isBatchFull()) {
                 break;
             }
         }
@@ -178,6 +182,11 @@ public final class Database {
     /** The index of the last command; 0 if there is none. */
     public long lastCommand() {
         return application.lastApplied();
+    }
+
+    /** The {@link DurableStateMachine#stateDigest} after the last command. */
+    OptionalLong stateDigest() {
+        return state;
     }
 
     /** No query that has ended has seen a command after this index. */

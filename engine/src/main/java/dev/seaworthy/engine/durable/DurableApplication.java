@@ -12,11 +12,13 @@ import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
+import dev.seaworthy.engine.session.StateDigest;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -38,6 +40,9 @@ public final class DurableApplication implements HostedApplication {
 
     /** Empty if the database already had the last command. */
     private OptionalLong lastEffects = OptionalLong.empty();
+
+    /** The digest after that command, if this process has executed it. */
+    private OptionalLong lastState = OptionalLong.empty();
 
     private DurableApplication(
             DurablePorts ports, DatabaseHandle database, CommandPrefix prefix, DurableLimits limits) {
@@ -74,6 +79,7 @@ public final class DurableApplication implements HostedApplication {
         lastApplied = index;
         Database.Result result = batches.takeResult(index);
         lastEffects = result == null ? OptionalLong.empty() : OptionalLong.of(result.effects());
+        lastState = result == null ? OptionalLong.empty() : result.state();
         if (result == null) {
             extension.host().probe(DurableProbe.COMMAND_SKIPPED);
         }
@@ -83,6 +89,17 @@ public final class DurableApplication implements HostedApplication {
     @Override
     public DigestSource digestSource() {
         return new DigestSource() {
+            @Override
+            public StateDigest state() {
+                OptionalLong state = isAheadOfReplica() ? lastState : batches.stateDigest();
+                return state.isPresent() ? new StateDigest(0, state.getAsLong()) : null;
+            }
+
+            @Override
+            public long version() {
+                return batches.stateDigest().isPresent() ? supportedVersion : 0;
+            }
+
             @Override
             public boolean addEffects(long index, Digest digest) {
                 lastEffects.ifPresent(digest::add);
@@ -132,6 +149,7 @@ public final class DurableApplication implements HostedApplication {
                             + " If they do, files were lost, so replace this member");
         }
         lastApplied = index;
+        lastState = OptionalLong.empty();
     }
 
     /** The last command that the replica has reached. The database may be ahead. */
@@ -169,6 +187,11 @@ public final class DurableApplication implements HostedApplication {
     @Override
     public ApplicationLimits limits() {
         return applicationLimits;
+    }
+
+    @Override
+    public Optional<String> stampSchema() {
+        return batches.stampSchema();
     }
 
     @Override

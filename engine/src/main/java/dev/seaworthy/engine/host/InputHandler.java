@@ -11,6 +11,7 @@ import dev.seaworthy.engine.wire.Frame;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Passes the inputs of a replica to its core. Not thread safe. */
@@ -85,18 +86,21 @@ final class InputHandler implements Input.Handler {
             input.listener().onOutcome(new ProposalOutcome.Refused(Reason.OVERLOADED, core.leaderId()));
             return;
         }
+        Optional<byte[]> stamped = replica.stamper().stamp(input.command());
+        stamped.ifPresent(bytes -> ports.observer().onStamped(input.command(), bytes));
+        byte[] command = stamped.orElse(input.command());
         Admission admission = replica.fullDisks().refuses(input.command())
                 ? new Admission(0, Reason.DISK_FULL)
-                : core.onPropose(replica.nowNanos(), input.command().length);
+                : core.onPropose(replica.nowNanos(), command.length);
         if (admission.isAccepted()) {
             waiting.proposals().add(new EntryId(core.term(), admission.number()), input.listener());
-            effects.onProposal(input.command());
+            effects.onProposal(command);
             replica.carryOut();
             effects.onInputHandled();
         } else {
             ports.observer().onRefused(admission.refusal());
             Reason reason = admission.refusal();
-            String detail = sizeDetail(reason, input.command().length);
+            String detail = sizeDetail(reason, command.length);
             input.listener().onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), detail));
         }
     }

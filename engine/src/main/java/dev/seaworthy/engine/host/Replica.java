@@ -15,6 +15,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,6 +56,7 @@ public final class Replica {
     private final EffectRunner.Parts parts;
     private final EffectRunner effects;
     private final RequestedChanges changes;
+    private final ProposalStamper stamper;
 
     private long nowNanos;
 
@@ -85,6 +87,7 @@ public final class Replica {
                                 conditions,
                                 features))
                 .toList();
+        stamper = ReplicaExtension.find(extensions, ProposalStamper.class).orElse(command -> Optional.empty());
         this.options = options;
         this.ports = ports;
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
@@ -359,6 +362,10 @@ public final class Replica {
 
     EffectRunner.Parts parts() {
         return parts;
+    }
+
+    ProposalStamper stamper() {
+        return stamper;
     }
 
     FeatureNegotiator features() {

@@ -32,6 +32,9 @@ public interface ReplicaObserver {
     /** The state machine was restored from a snapshot, at startup or because one was installed. */
     default void onRestored(SnapshotMeta snapshot) {}
 
+    /** The log will have these bytes in place of a proposal's, unless it is refused. Neither array may be changed. */
+    default void onStamped(byte[] proposed, byte[] stamped) {}
+
     /** A proposal, read, membership change or leadership transfer was refused. */
     default void onRefused(Reason reason) {}
 

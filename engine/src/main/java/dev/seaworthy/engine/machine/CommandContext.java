@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.machine;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * What a command or a timer may read and do besides changing the state. Timers and events are replicated and stored
@@ -37,4 +38,9 @@ public interface CommandContext {
      * @param payload is copied
      */
     void publish(String topic, byte[] payload);
+
+    /** Empty unless the leader's state machine has {@linkplain CommandHandler#stampSchema asked for a stamp}. */
+    default Optional<LeaderStamp> stamp() {
+        return Optional.empty();
+    }
 }

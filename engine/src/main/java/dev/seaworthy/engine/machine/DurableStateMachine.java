@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.machine;
 
 import java.nio.file.Path;
+import java.util.OptionalLong;
 
 /**
  * A state machine that keeps its state in an embedded database, which may be larger than the heap.
@@ -48,6 +49,20 @@ public interface DurableStateMachine extends CommandHandler {
      *     all sessions, timers and events
      */
     void commit(int slot, byte[] record) throws Exception;
+
+    /** Whether the batch should end after this entry, because its changes take much memory. By default, never. */
+    default boolean isBatchFull() {
+        return false;
+    }
+
+    /**
+     * A digest of the whole state without its records, including the changes of the open batch; by default, none.
+     * Called after opening and after every entry, so it must take constant time. Replicas with the same
+     * {@link #version} compare it, and by default one that differs from the majority halts.
+     */
+    default OptionalLong stateDigest() {
+        return OptionalLong.empty();
+    }
 
     /** Returns the record that was last committed in a slot, or null if there is none. Called after opening. */
     byte[] readRecord(int slot) throws Exception;

@@ -142,6 +142,17 @@ public final class SortedTree<K, V> implements Iterable<SortedTree.Entry<K, V>> 
         return walk;
     }
 
+    /** Returns the entry with the largest key below this one, or null if there is none. */
+    public Entry<K, V> lower(K key) {
+        Node<K, V> found = null;
+        for (Node<K, V> node = root; node != null; ) {
+            boolean isBelow = order.compare(node.key, key) < 0;
+            found = isBelow ? node : found;
+            node = isBelow ? node.right : node.left;
+        }
+        return found;
+    }
+
     /** An in-order walk. The stack holds the next node, on top, and its ancestors that are still to be visited. */
     private static final class Walk<K, V> implements Iterator<Entry<K, V>> {
         private final ArrayDeque<Node<K, V>> ahead = new ArrayDeque<>();

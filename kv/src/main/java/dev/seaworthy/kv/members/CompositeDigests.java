@@ -10,6 +10,10 @@ record CompositeDigests(CompositeStateMachine machine, DigestSource application)
     public StateDigest state() {
         StateDigest store = machine.store().digest();
         StateDigest own = application.state();
+        if (own == null && application.version() != 0) {
+            // The database is ahead of its replica.
+            return null;
+        }
         return own == null
                 ? store
                 : StateDigest.of(

@@ -102,7 +102,8 @@ public final class ServerCore implements ReplicaService {
         extensions.add(new PreferredLeaderPolicy());
         extensions.add(new SpaceFreeingCommands());
         if (store.hasApplication()) {
-            extensions.addAll(ApplicationRuntime.extensions(store.application(), CompositeStateMachine.APPLICATION));
+            extensions.addAll(ApplicationRuntime.extensions(
+                    store.application(), CompositeStateMachine.APPLICATION, ports.epochMillis()));
         }
         digests.ifPresent(extensions::add);
     }

@@ -86,7 +86,12 @@ final class CoreRuntime implements AutoCloseable {
                         tuning.api().autoCompaction().policy()),
                 machine,
                 new ServerPorts(
-                        workers, relay, new Passwords(tuning.api().bcryptCost()), MemberUrls::canonical, events),
+                        workers,
+                        relay,
+                        new Passwords(tuning.api().bcryptCost()),
+                        MemberUrls::canonical,
+                        events,
+                        System::currentTimeMillis),
                 DigestChecker.of(machine.digestSource(), tuning.digests()));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.

@@ -120,7 +120,8 @@ public final class GroupServer implements AutoCloseable {
         running = new RunningApplications(
                 Math.max(budgetBytes, ApplicationLimits.DEFAULT.sessions().resultBytesMax()),
                 Math.max(budgetBytes, 2 * ApplicationLimits.DEFAULT.eventBytesMax()),
-                leadership::of);
+                leadership::of,
+                System::currentTimeMillis);
         unlistedHosts = wanted.hosts.keySet().stream()
                 .filter(id -> id != wanted.nodeId && !wanted.clientAddresses.containsKey(id))
                 .toList();

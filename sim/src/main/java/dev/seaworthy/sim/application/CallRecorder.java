@@ -2,11 +2,13 @@ package dev.seaworthy.sim.application;
 
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
+import dev.seaworthy.engine.machine.LeaderStamp;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -55,6 +57,11 @@ public class CallRecorder implements CommandHandler {
         return handler.version();
     }
 
+    @Override
+    public Optional<String> stampSchema(int clusterVersion) {
+        return handler.stampSchema(clusterVersion);
+    }
+
     private record Recording(CommandContext inner, SortedMap<String, String> timers, List<HandlerCall.Event> events)
             implements CommandContext {
         @Override
@@ -93,6 +100,11 @@ public class CallRecorder implements CommandHandler {
         @Override
         public int commandVersion() {
             return inner.commandVersion();
+        }
+
+        @Override
+        public Optional<LeaderStamp> stamp() {
+            return inner.stamp();
         }
     }
 }

@@ -13,7 +13,7 @@ public enum Mistake {
     UNGATED_VERSION(
             "StateMachineSafety",
             "new behavior of apply or onTimer does not wait for the cluster's version",
-            "raise version(), and behave as before until context.clusterVersion() has reached it"),
+            "raise version(), and behave as before until context.clusterVersion() or tx.version() has reached it"),
     BATCH_NOT_VISIBLE(
             "StateMachineSafety",
             "apply does not see the earlier writes of its batch",

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  */
 public final class MonitoredMachine implements StateMachine, IncrementalWork, Digested, DigestSource.Provider {
     /** The property that a state machine answers every command and query. */
-    static final String ANSWERS = "StateMachineAnswers";
+    public static final String ANSWERS = "StateMachineAnswers";
 
     /** The property that a state machine which shares arrays leaves the bytes of its commands as they are. */
     static final String SHARED_ARRAYS = "SharedArrays";
@@ -214,8 +215,16 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     /** Takes constant time if the state machine is {@link Digested}; otherwise digests a whole snapshot. */
     @Override
     public StateDigest digest() {
+        return digestOf(digested);
+    }
+
+    StateDigest digestOfSnapshot() {
+        return digestOf(null);
+    }
+
+    private StateDigest digestOf(Digested own) {
         try {
-            return digested != null ? digested.digest() : StateDigest.of(new Digest().add(bytesOf(capture())));
+            return own != null ? own.digest() : StateDigest.of(new Digest().add(bytesOf(capture())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (RuntimeException | Error e) {
@@ -246,6 +255,11 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
 
     /** Reports that the state machine has thrown. What an error leads to is reported instead, with it as the cause. */
     public void report(String when, Throwable failure) {
+        if (failure instanceof ViolationException found) {
+            Optional.ofNullable(found.getCause()).ifPresent(sink::onThrown);
+            sink.report(found.property, found.code, found.getMessage());
+            return;
+        }
         sink.onThrown(failure);
         if (failure instanceof Exception || failure instanceof StackOverflowError) {
             sink.report(

@@ -1,28 +1,31 @@
 package dev.seaworthy.sim.application;
 
+import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.StateDigest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.BiConsumer;
 
 /** A state machine in memory whose calls are recorded. Not thread safe. */
-public final class RecordedMachine extends CallRecorder implements InMemoryStateMachine {
-    private final StateMachine monitored;
-    private final BiConsumer<String, Throwable> onFailure;
+public final class RecordedMachine extends CallRecorder
+        implements InMemoryStateMachine, Digested, DigestSource.Provider {
+    private final MonitoredMachine monitored;
+    private final boolean comparesSnapshots;
 
     /**
      * @param machine gets the commands and timers; before an upgrade, it may be a plain state machine
      * @param monitored the same behind the checks of queries and snapshots
-     * @param onFailure learns when and what a command or a timer has thrown
+     * @param comparesSnapshots whether its own digest is ignored, because an upgrade may change that
      */
-    public RecordedMachine(StateMachine machine, StateMachine monitored, BiConsumer<String, Throwable> onFailure) {
+    public RecordedMachine(StateMachine machine, MonitoredMachine monitored, boolean comparesSnapshots) {
         super(machine instanceof InMemoryStateMachine handler ? handler : new WithoutContext(monitored));
         this.monitored = monitored;
-        this.onFailure = onFailure;
+        this.comparesSnapshots = comparesSnapshots;
     }
 
     @Override
@@ -30,7 +33,7 @@ public final class RecordedMachine extends CallRecorder implements InMemoryState
         try {
             return super.apply(context, command);
         } catch (Throwable e) {
-            onFailure.accept("while applying the command at index " + context.index(), e);
+            monitored.report("while applying the command at index " + context.index(), e);
             throw e;
         }
     }
@@ -40,7 +43,7 @@ public final class RecordedMachine extends CallRecorder implements InMemoryState
         try {
             super.onTimer(context, timerId);
         } catch (Throwable e) {
-            onFailure.accept("in onTimer for the timer " + timerId + " at index " + context.index(), e);
+            monitored.report("in onTimer for the timer " + timerId + " at index " + context.index(), e);
             throw e;
         }
     }
@@ -63,6 +66,17 @@ public final class RecordedMachine extends CallRecorder implements InMemoryState
     @Override
     public boolean sharesArrays() {
         return monitored.sharesArrays();
+    }
+
+    @Override
+    public StateDigest digest() {
+        return comparesSnapshots ? monitored.digestOfSnapshot() : monitored.digest();
+    }
+
+    /** The oracles find a difference at once, and explain it better than the replicas would. */
+    @Override
+    public DigestSource digestSource() {
+        return DigestSource.NONE;
     }
 
     private record WithoutContext(StateMachine machine) implements CommandHandler {

@@ -5,6 +5,7 @@ import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.application.CallRecorder;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /** A durable state machine whose calls are recorded. Not thread safe. */
 class RecordedDatabase extends CallRecorder implements DurableStateMachine {
@@ -51,6 +52,16 @@ class RecordedDatabase extends CallRecorder implements DurableStateMachine {
     @Override
     public boolean checkpointsLinkFiles() {
         return machine.checkpointsLinkFiles();
+    }
+
+    @Override
+    public boolean isBatchFull() {
+        return machine.isBatchFull();
+    }
+
+    @Override
+    public OptionalLong stateDigest() {
+        return machine.stateDigest();
     }
 
     /** May be repeated. */

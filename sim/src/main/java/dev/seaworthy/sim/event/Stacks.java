@@ -16,7 +16,7 @@ public final class Stacks {
     private static final Predicate<String> IS_OF_JDK =
             Pattern.compile("^(java|javax|jdk|sun)\\.").asPredicate();
     private static final Predicate<String> IS_OF_PRODUCTION = Pattern.compile(
-                    "^dev\\.seaworthy\\.(engine|storage|kv|server|retry)\\.")
+                    "^dev\\.seaworthy\\.(engine|storage|kv|server|retry|typed|junit\\.typed)\\.")
             .asPredicate();
     private static final String SIMULATOR = "dev.seaworthy.sim.";
     private static final Pattern TEMPORARY = Pattern.compile("[\\w.~/\\\\-]{0,200}seaworthy-sim-\\d+");

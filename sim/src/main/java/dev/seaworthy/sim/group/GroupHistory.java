@@ -57,7 +57,7 @@ final class GroupHistory {
         private final ClientOperation operation;
 
         /** A leader's log holds this very array, which identifies the entry. */
-        private final byte[] bytes;
+        private byte[] bytes;
 
         private boolean refused;
         private boolean reportedAsNotExecuted;
@@ -177,6 +177,11 @@ final class GroupHistory {
         Proposal proposal = new Proposal(operation, bytes);
         proposed.add(proposal);
         return proposal;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // as below
+    void onStamped(byte[] command, byte[] stamped) {
+        proposed.stream().filter(it -> it.bytes == command).forEach(it -> it.bytes = stamped);
     }
 
     @SuppressWarnings("ReferenceEquality") // equal commands of different attempts are different arrays

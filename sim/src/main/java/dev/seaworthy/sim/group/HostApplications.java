@@ -100,7 +100,8 @@ final class HostApplications implements GroupApplication.Factory {
         if (cluster.subject.application() == null) {
             return monitored;
         }
-        replica.recorded = new RecordedMachine(own, monitored, monitored::report);
+        replica.recorded = new RecordedMachine(
+                own, monitored, cluster.subject.application().upgrades());
         return replica.recorded;
     }
 

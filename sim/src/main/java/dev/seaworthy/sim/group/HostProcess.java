@@ -96,7 +96,8 @@ final class HostProcess implements HostObserver {
         applications = new RunningApplications(
                 cluster.answerBytesMax(),
                 cluster.eventBytesMax(),
-                groupId -> cluster.drill.hasBegun() ? new ServerObserver() {} : replicas.get(groupId));
+                groupId -> cluster.drill.hasBegun() ? new ServerObserver() {} : replicas.get(groupId),
+                world.machine(machine.id).clock()::epochMillis);
         digests = DivergenceOracle.optionsOf(world, machine.id, number);
         workers = new SimWorkers(cluster, this, number);
         budget = new TurnBudget(cluster.spec, world.draws(RandomStream.PACE, machine.id, number));

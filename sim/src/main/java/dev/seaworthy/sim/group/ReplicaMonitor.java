@@ -288,6 +288,11 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     }
 
     @Override
+    public void onStamped(byte[] proposed, byte[] stamped) {
+        group.history.onStamped(proposed, stamped);
+    }
+
+    @Override
     public void onLeadershipGained(long term) {
         group.leadership.gained(node, term);
     }

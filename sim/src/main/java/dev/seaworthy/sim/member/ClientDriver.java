@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.application.StampedCommand;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -165,7 +166,10 @@ final class ClientDriver implements ClientWorld {
         LogEntry entry = index < 1 || index > cluster.oracles().committedIndex()
                 ? null
                 : cluster.application().commandOf(cluster.oracles().committedEntry(index));
-        return entry != null && Arrays.equals(entry.payload(), request.body()) ? entry.term() : 0;
+        return entry != null
+                        && Arrays.equals(StampedCommand.decode(entry.payload()).command(), request.body())
+                ? entry.term()
+                : 0;
     }
 
     private void read(SimNode node, ClientRequest request, Pending pending) {

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ApplyListener;
 import dev.seaworthy.engine.host.ExternalState;
+import dev.seaworthy.engine.host.ProposalStamper;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.StateDigest;
@@ -80,7 +81,7 @@ final class NodeApplication implements NodeHost {
                 : cluster.subject().stateMachine(world.probes());
         MonitoredMachine monitored =
                 new MonitoredMachine(machine, node.place(), world).reportingCallsTo(this::onCalled);
-        recorded = new RecordedMachine(machine, monitored, monitored::report);
+        recorded = new RecordedMachine(machine, monitored, driver.code().upgrades());
         hosted = new ApplicationStateMachine(recorded, driver.limits());
         return monitored;
     }
@@ -91,7 +92,9 @@ final class NodeApplication implements NodeHost {
 
     List<ReplicaExtension> stoppable(List<ReplicaExtension> extensions) {
         return extensions.stream()
-                .map(each -> each instanceof ExternalState || each instanceof ApplyListener
+                .map(each -> each instanceof ExternalState
+                                || each instanceof ApplyListener
+                                || each instanceof ProposalStamper
                         ? each
                         : new StoppableExtension(each, driver::isStopped))
                 .toList();

@@ -133,7 +133,8 @@ final class NodeProcess {
         } else if (node.application() != null) {
             hosted = node.application().hosted();
             extensions = node.application()
-                    .stoppable(ApplicationRuntime.extensions(node.application().hosted(), CommandPrefix.NONE));
+                    .stoppable(ApplicationRuntime.extensions(
+                            node.application().hosted(), CommandPrefix.NONE, node.clock()::epochMillis));
             capabilities |= node.application().hosted().capabilities();
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);

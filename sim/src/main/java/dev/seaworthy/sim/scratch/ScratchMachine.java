@@ -4,10 +4,12 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
+import dev.seaworthy.sim.world.MachineClock;
 import dev.seaworthy.storage.Directories;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
@@ -19,6 +21,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -188,6 +191,12 @@ public final class ScratchMachine {
         @Override
         public int commandVersion() {
             return commandVersion;
+        }
+
+        @Override
+        public Optional<LeaderStamp> stamp() {
+            long epochMillis = MachineClock.START_EPOCH_MILLIS + timeNanos / 1_000_000;
+            return ((CommandHandler) machine).stampSchema(version()).map(it -> new LeaderStamp(1, epochMillis, it));
         }
     }
 }

@@ -84,7 +84,8 @@ public final class SimServer {
                 new SimRelay(world, this, incarnation),
                 new SimCryptography(draws),
                 url -> url.startsWith(SCHEME) ? url.substring(SCHEME.length()) : null,
-                new Observer());
+                new Observer(),
+                () -> 0);
         core = new ServerCore(options(incarnation), machine, ports, digests.apply(machine));
     }
 

@@ -188,4 +188,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
         tracer.onRefused(reason);
         owner.onRefused(reason);
     }
+
+    @Override
+    public void onStamped(byte[] proposed, byte[] stamped) {
+        owner.onStamped(proposed, stamped);
+    }
 }

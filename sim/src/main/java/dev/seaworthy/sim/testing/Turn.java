@@ -86,4 +86,9 @@ public final class Turn {
     public <T> T oneOf(List<T> choices) {
         return choices.get((int) below(choices.size()));
     }
+
+    /** This turn as it was before its first draw, for a workload that computes a call again. */
+    public Turn fromStart() {
+        return new Turn(client, number, observed, draws);
+    }
 }

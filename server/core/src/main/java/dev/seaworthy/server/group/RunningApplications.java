@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 
 /** The applications of a host's running replicas, by group. Used on the host's thread. */
 public final class RunningApplications {
@@ -19,6 +20,7 @@ public final class RunningApplications {
     private final TreeMap<Long, GroupSubscriptions> subscriptions = new TreeMap<>();
     private final List<RetentionBudget> budgets = new ArrayList<>();
     private final LongFunction<LeadershipListener> leadership;
+    private final LongSupplier epochMillis;
     private Consumer<HostedApplication> closeListener = closed -> {};
 
     /**
@@ -27,11 +29,17 @@ public final class RunningApplications {
      * @param answerBytesMax the memory for the answers in the sessions of all groups
      * @param eventBytesMax the memory for their events
      * @param leadership gives the listener of a replica that is opened, by its group; neither may block or throw
+     * @param epochMillis the wall clock
      */
-    public RunningApplications(long answerBytesMax, long eventBytesMax, LongFunction<LeadershipListener> leadership) {
+    public RunningApplications(
+            long answerBytesMax,
+            long eventBytesMax,
+            LongFunction<LeadershipListener> leadership,
+            LongSupplier epochMillis) {
         budgets.add(RetentionBudget.ofAnswers(answerBytesMax));
         budgets.addAll(RetentionBudget.ofEvents(eventBytesMax));
         this.leadership = leadership;
+        this.epochMillis = epochMillis;
     }
 
     /**
@@ -49,7 +57,7 @@ public final class RunningApplications {
         budgets.forEach(budget -> extensions.add(budget.track(application, tasks)));
         extensions.add(waiting);
         extensions.add(new LeadershipTracker(leadership.apply(groupId)));
-        return new ApplicationGroup(application, extensions, () -> {
+        return new ApplicationGroup(application, extensions, epochMillis, () -> {
             subscriptions.remove(groupId, waiting);
             byGroup.remove(groupId, application);
             closeListener.accept(application);

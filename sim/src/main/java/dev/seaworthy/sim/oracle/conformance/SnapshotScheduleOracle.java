@@ -2,8 +2,10 @@ package dev.seaworthy.sim.oracle.conformance;
 
 import static dev.seaworthy.sim.event.Sentence.node;
 
+import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaOptions;
+import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.function.IntSupplier;
 
@@ -52,6 +54,11 @@ public final class SnapshotScheduleOracle {
     public void applied(LogEntry entry) {
         entries++;
         entryBytes += ENTRY_BYTES + entry.payload().length;
+        if (entry.kind() == EntryKind.COMMAND
+                && EntryFormatter.ofApplication(entry).hasSchema()) {
+            // A schema requests a snapshot.
+            requestsUsed--;
+        }
     }
 
     /** The process has restored a snapshot of this size. */

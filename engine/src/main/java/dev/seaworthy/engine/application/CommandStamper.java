@@ -1,0 +1,45 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ProposalStamper;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.machine.LeaderStamp;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Implements {@link dev.seaworthy.engine.machine.CommandHandler#stampSchema}. */
+final class CommandStamper implements ReplicaExtension, ProposalStamper {
+    private final HostedApplication application;
+    private final CommandPrefix prefix;
+    private final LongSupplier epochMillis;
+    private ExtensionHost host;
+    private long savedSchemaIndex;
+
+    CommandStamper(HostedApplication application, CommandPrefix prefix, LongSupplier epochMillis) {
+        this.application = application;
+        this.prefix = prefix;
+        this.epochMillis = epochMillis;
+    }
+
+    @Override
+    public void start(ExtensionHost started) {
+        host = started;
+    }
+
+    @Override
+    public Optional<byte[]> stamp(byte[] command) {
+        return application
+                .stampSchema()
+                .filter(schema -> prefix.matches(command))
+                .map(schema -> new LeaderStamp(host.core().term(), epochMillis.getAsLong(), schema))
+                .map(stamp -> prefix.add(new StampedCommand(stamp, prefix.remove(command)).encode()));
+    }
+
+    @Override
+    public void afterRun() {
+        if (application.schemaIndex() > savedSchemaIndex) {
+            savedSchemaIndex = application.schemaIndex();
+            host.replica().takeSnapshot(index -> {});
+        }
+    }
+}
