@@ -39,10 +39,11 @@
         <module>server/core</module>
         <module>client/core</module>
         <module>sim</module>
-        <module>testing/junit</module>
         <module>node</module>
         <module>client/etcd</module>
         <module>client/java</module>
+        <module>typed</module>
+        <module>testing/junit</module>
         <module>server/service</module>
         <module>testing/zoo</module>
         <module>testing/campaign</module>
@@ -77,6 +78,7 @@
         <jacoco.version>0.8.16</jacoco.version>
         <bytebuddy.version>1.18.17</bytebuddy.version>
         <spotbugs.version>4.10.5</spotbugs.version>
+        <rocksdb.version>11.8.1</rocksdb.version>
         <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>

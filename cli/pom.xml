@@ -55,6 +55,11 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-client</artifactId>
         </dependency>
+        <!-- For the services that the option state-machine names. -->
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+        </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-service</artifactId>

@@ -105,6 +105,11 @@
             </dependency>
             <dependency>
                 <groupId>dev.seaworthy</groupId>
+                <artifactId>seaworthy-typed</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-service</artifactId>
                 <version>${project.version}</version>
             </dependency>

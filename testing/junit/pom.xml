@@ -39,6 +39,12 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Only for those who write typed services. -->
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- Only for those who write properties. -->
         <dependency>
             <groupId>net.jqwik</groupId>
@@ -53,6 +59,13 @@
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter-params</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- For the manual's recipe. -->
+        <dependency>
+            <groupId>org.rocksdb</groupId>
+            <artifactId>rocksdbjni</artifactId>
+            <version>${rocksdb.version}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -141,6 +141,12 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>../typed/pom.xml</source>
+            <outputDirectory>maven/dev/seaworthy/seaworthy-typed/${project.version}</outputDirectory>
+            <destName>seaworthy-typed-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>../server/service/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-service/${project.version}</outputDirectory>
             <destName>seaworthy-service-${project.version}.pom</destName>

@@ -35,7 +35,8 @@ class DependencyRulesTest {
             entry("server", Set.of("engine", "storage", "kv")),
             entry("retry", Set.of()),
             entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry")),
-            entry("junit", Set.of("engine", "storage", "sim")),
+            entry("typed", Set.of("engine", "storage", "client")),
+            entry("junit", Set.of("engine", "storage", "sim", "typed")),
             entry("node", Set.of("engine", "storage")),
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
@@ -62,7 +63,7 @@ class DependencyRulesTest {
             entry("spark", Set.of()),
             entry("fuzz", Set.of()),
             entry("peers", Set.of("bench")),
-            entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "cli")));
+            entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "typed", "cli")));
 
     /** What each package of the engine, with the packages below it, may use of the engine. */
     private static final Map<String, Set<String>> ENGINE = Map.ofEntries(

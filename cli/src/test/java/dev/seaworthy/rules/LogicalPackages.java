@@ -20,7 +20,9 @@ final class LogicalPackages implements SliceAssignment {
             "kv.KvCodec",
             "kv.KvStore",
             "kv.StoreView",
-            "kv.StoreBuilder");
+            "kv.StoreBuilder",
+            "typed.Service",
+            "typed.ServiceClient");
 
     private static final Map<String, List<String>> RELEASED_IN_STORAGE = Map.of(
             "files", List.of("Directories", "DirectoryLock", "FileOwner", "FileBlobStore", "FileSlotStore"),

@@ -191,7 +191,8 @@ final class NodeOptions {
             description =
                     "Your own state machine, to run beside the store: a StateMachine or DurableStateMachine.Factory "
                             + "on SEAWORTHY_CLASSPATH with a public "
-                            + "constructor without parameters. Must be the same on all members; default: none.")
+                            + "constructor without parameters, or CLASS::METHOD for a static method that returns one. "
+                            + "Must be the same on all members; default: none.")
     String stateMachine;
 
     @Option(

@@ -5,6 +5,8 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.service.application.UserMachine;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 
 /** Creates the state machine that {@code --state-machine} names. */
 public final class StateMachineClass {
@@ -20,7 +22,11 @@ public final class StateMachineClass {
         }
         String option = "--state-machine " + name + ": ";
         try {
-            Class<?> type = Class.forName(name, false, StateMachineClass.class.getClassLoader());
+            String[] parts = name.split("::", 2);
+            Class<?> type = Class.forName(parts[0], false, StateMachineClass.class.getClassLoader());
+            if (parts.length == 2) {
+                return fromMethod(type, parts[1], option);
+            }
             if (DurableStateMachine.Factory.class.isAssignableFrom(type)) {
                 return new UserMachine.Durable(
                         (DurableStateMachine.Factory) type.getConstructor().newInstance());
@@ -32,7 +38,8 @@ public final class StateMachineClass {
         } catch (ClassCastException e) {
             throw new BadInputException(
                     option + "the class must implement " + StateMachine.class.getName() + " or "
-                            + DurableStateMachine.Factory.class.getCanonicalName(),
+                            + DurableStateMachine.Factory.class.getCanonicalName()
+                            + ", or have a method that returns one, named as CLASS::METHOD",
                     e);
         } catch (InvocationTargetException | ExceptionInInitializerError e) {
             throw new BadInputException(option + "creating it failed with " + e.getCause(), e);
@@ -42,5 +49,25 @@ public final class StateMachineClass {
         } catch (LinkageError e) {
             throw new BadInputException(option + "cannot be loaded with this JDK and SEAWORTHY_CLASSPATH: " + e, e);
         }
+    }
+
+    private static UserMachine fromMethod(Class<?> type, String name, String option)
+            throws ReflectiveOperationException {
+        for (Method method : type.getDeclaredMethods()) {
+            if (method.getName().equals(name)
+                    && method.getParameterCount() == 0
+                    && Modifier.isStatic(method.getModifiers())
+                    && method.trySetAccessible()) {
+                Object result = method.invoke(null);
+                if (result instanceof DurableStateMachine.Factory factory) {
+                    return new UserMachine.Durable(factory);
+                } else if (result instanceof StateMachine machine) {
+                    return new UserMachine.InMemory(machine);
+                }
+            }
+        }
+        throw new BadInputException(
+                option
+                        + "the method must be static, take no parameters, and return a StateMachine or a DurableStateMachine.Factory, such as a service's inMemory() or onDisk()");
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.junit;
 
+import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
@@ -12,7 +13,9 @@ import dev.seaworthy.sim.testing.SimulationRunner;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -40,6 +43,10 @@ public final class Trial {
         private final long lastSeed;
         private final long breakAt;
         private final String method;
+
+        /** By the number of the simulation within the test. */
+        private final Map<Integer, List<String>> untestedMethods = new TreeMap<>();
+
         private boolean failed;
 
         /** Null until a range of seeds has passed. */
@@ -101,6 +108,22 @@ public final class Trial {
     /** The same for many groups. */
     public void run(GroupSimulation simulation) {
         action.accept(simulation);
+    }
+
+    /** The same for a typed service. After the last seed, it warns of the methods that have never succeeded. */
+    public void run(ServiceSimulation<?> simulation) {
+        run(simulation.inOneGroup());
+        if (sequence != null && saved == null) {
+            List<String> untested = sequence.untestedMethods.computeIfAbsent(
+                    runs, first -> new ArrayList<>(simulation.untestedMethods()));
+            untested.retainAll(simulation.untestedMethods());
+            if (toSeed == sequence.lastSeed && !untested.isEmpty()) {
+                System.getLogger(ServiceSimulation.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                sequence.method + " has not tested " + untested + ": no call of them has succeeded");
+            }
+        }
     }
 
     private void runAny(SeededSimulation simulation) {

@@ -1,0 +1,156 @@
+package dev.seaworthy.cli.typed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.EmbeddedGroupCluster;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.ServiceException;
+import dev.seaworthy.typed.Table;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("e2e")
+@Timeout(300)
+class ServiceClusterTest {
+    private static final Duration DAY = Duration.ofDays(1);
+
+    @TempDir
+    Path home;
+
+    private volatile LongFunction<Service<?>> services = id -> Notes.Rules.SERVICE;
+
+    private EmbeddedCluster start(boolean onDisk) throws IOException {
+        return EmbeddedCluster.start(home, 3, (id, server) -> {
+            server.requestTimeout(Duration.ofMinutes(1));
+            if (onDisk) {
+                server.durableStateMachine(services.apply(id).onDisk());
+            } else {
+                server.stateMachine(services.apply(id).inMemory());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clientGetsTimeEventsAndFencing(boolean onDisk) throws Exception {
+        try (EmbeddedCluster cluster = start(onDisk);
+                StateMachineClient handle = new StateMachineClient(cluster.connectOptions())) {
+            Instant before = Instant.now().minusSeconds(1);
+            BlockingQueue<Long> expired = new LinkedBlockingQueue<>();
+            ServiceClient<Notes> client = ServiceClient.of(Notes.class, handle);
+            client.subscribe(Notes.EXPIRED, expired::add).started().join();
+            Notes.Note note = client.blocking().write("tea", DAY);
+            CompletableFuture<Notes.Note> other = client.callAsync(notes -> notes.write("milk", Duration.ZERO));
+            assertEquals(Optional.of(note), client.nearest().blocking().read(note.id()));
+            assertEquals(other.join().id(), expired.take());
+            assertTrue(note.written().isAfter(before) && note.written().isBefore(before.plusSeconds(300)));
+
+            BlockingQueue<Long> terms = new LinkedBlockingQueue<>();
+            long leader = cluster.server(1).leaderId();
+            cluster.server(leader % 3 + 1).addLeadershipListener(new LeadershipListener() {
+                @Override
+                public void onLeadershipGained(long term) {
+                    terms.add(term);
+                }
+
+                @Override
+                public void onLeadershipLost(long term) {}
+            });
+            cluster.server(leader).transferLeadership(leader % 3 + 1).join();
+            Notes fenced = client.inTerm(terms.take()).blocking();
+            assertEquals(3, fenced.write("sugar", DAY).id());
+            cluster.stop(leader % 3 + 1);
+            assertEquals(
+                    StateMachineException.Kind.REFUSED,
+                    assertThrows(ServiceException.class, () -> fenced.write("salt", DAY))
+                            .kind());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void compatibleCodeUpgradesAndOtherCodeDoesNotStart(boolean onDisk) throws Exception {
+        try (EmbeddedCluster cluster = start(onDisk)) {
+            services = id -> NewNotes.Rules.SERVICE;
+            for (long id = 1; id <= 3; id++) {
+                NewNotes notes =
+                        ServiceClient.of(NewNotes.class, cluster.server(id)).blocking();
+                assertEquals(Optional.empty(), notes.write("", DAY).expires());
+                assertEquals(
+                        StateMachineException.Kind.REFUSED,
+                        assertThrows(ServiceException.class, () -> notes.delete(1))
+                                .kind());
+                cluster.stop(id);
+                cluster.restart(id);
+            }
+            NewNotes notes = ServiceClient.of(NewNotes.class, cluster.server(1)).blocking();
+            long last = Stream.generate(() -> notes.write("tea", DAY))
+                    .filter(it -> it.expires().isPresent())
+                    .findFirst()
+                    .orElseThrow()
+                    .id();
+            assertTrue(notes.delete(1) && notes.delete(last));
+
+            cluster.stop(1);
+            services = id -> Service.of(NewNotes.class, NewNotes.Rules::new);
+            String refusal =
+                    assertThrows(Exception.class, () -> cluster.restart(1)).getMessage();
+            assertTrue(refusal.contains("topic expired was removed or renamed"), refusal);
+            services = id -> NewNotes.Rules.SERVICE;
+            assertTrue(ServiceClient.of(NewNotes.class, cluster.restart(1))
+                    .blocking()
+                    .delete(2));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replicaWithOtherRowsHaltsAlthoughItsResultsAgree(boolean onDisk) throws Exception {
+        Table<Long, Boolean> table = Table.of("t", Long.class, Boolean.class);
+        services = id -> Service.of(Runnable.class, tx -> () -> tx.put(table, 0L, id == 3), table);
+        try (EmbeddedCluster cluster = start(onDisk)) {
+            ServiceClient.of(Runnable.class, cluster.server(1)).blocking().run();
+            assertEquals(HaltCode.DIVERGED, cluster.server(3).awaitHalt().code());
+        }
+    }
+
+    @Test
+    void firstCommandsOfNewGroupsGetTheNewestVersion() throws Exception {
+        try (var hosts = EmbeddedGroupCluster.start(
+                        home, 3, (id, host) -> host.durableStateMachines(group -> NewNotes.Rules.SERVICE.onDisk()));
+                GroupClient client = new GroupClient(hosts.connectOptions().withTimeout(Duration.ofMinutes(2)))) {
+            LongStream.rangeClosed(1, 100)
+                    .mapToObj(id -> client.createGroup(id, List.of(1L, 2L, 3L))
+                            .thenCompose(created -> ServiceClient.of(NewNotes.class, client.group(id))
+                                    .callAsync(it -> it.write("tea", DAY))))
+                    .toList()
+                    .forEach(note -> assertTrue(
+                            note.join().id() == 1 && note.join().expires().isPresent()));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.seaworthy.junit.typed;
+
+import dev.seaworthy.sim.application.ViolationException;
+import dev.seaworthy.sim.client.Specification;
+import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.runtime.Effect;
+import dev.seaworthy.typed.runtime.Execution;
+import dev.seaworthy.typed.runtime.Reply;
+import dev.seaworthy.typed.runtime.RulesFailedException;
+import dev.seaworthy.typed.runtime.ServiceMethod;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Checks the calls of one replica, from its first command on. Not thread safe. */
+final class CallChecker implements BiConsumer<Execution, Execution.Result> {
+    private final Checks checks;
+    private final Consumer<String> onSuccess;
+
+    /** Null if there is none. */
+    private final Object specification;
+
+    /** That of the specification's current call. */
+    private Transaction transaction;
+
+    /** @param onSuccess gets the name of each method that returns */
+    CallChecker(Checks checks, Consumer<String> onSuccess) {
+        this.checks = checks;
+        this.onSuccess = onSuccess;
+        specification = checks.specification() == null
+                ? null
+                : checks.specification().apply((Transaction) Proxy.newProxyInstance(
+                        Transaction.class.getClassLoader(),
+                        new Class<?>[] {Transaction.class},
+                        (proxy, method, arguments) -> method.invoke(transaction, arguments)));
+    }
+
+    @Override
+    public void accept(Execution execution, Execution.Result result) {
+        ServiceMethod method = execution.invocation().method();
+        Reply actual = Reply.decode(method, result.reply());
+        if (actual.failure() == null) {
+            onSuccess.accept(method.name());
+        }
+        if (specification != null) {
+            compare(execution, result, actual);
+        }
+        if (actual.failure() == null && method.kind() != ServiceMethod.Kind.QUERY) {
+            checks.invariants().forEach(it -> check(it, execution, result));
+        }
+    }
+
+    private static void check(Checks.Invariant invariant, Execution execution, Execution.Result result) {
+        Throwable cause = null;
+        try {
+            if (execution.read(result.state(), invariant.holds()::test)) {
+                return;
+            }
+        } catch (RuntimeException | AssertionError e) {
+            cause = e;
+        }
+        throw new ViolationException(
+                "Invariant",
+                invariant.name(),
+                "'" + invariant.name() + "' does not hold after " + CallFormatter.format(execution.invocation())
+                        + (cause == null ? "" : ": " + Stacks.describe(cause)) + ". The state is: "
+                        + CallFormatter.abbreviate(
+                                execution.definition().dump(result.state().rows())),
+                cause);
+    }
+
+    private void compare(Execution execution, Execution.Result result, Reply actual) {
+        Execution.Result expected = runSpecification(execution, actual);
+        Reply reply = Reply.decode(execution.invocation().method(), expected.reply());
+        if (reply.failure() == null
+                ? !Arrays.equals(expected.reply(), result.reply())
+                : !reply.status().equals(actual.status())) {
+            throw wrongAnswer(execution, actual, CallFormatter.format(reply), null);
+        }
+        for (Effect effect : expected.effects()) {
+            if (!result.effects().contains(effect)) {
+                throw new ViolationException(
+                        Specification.AS_SPECIFIED,
+                        "MISSING_EFFECT",
+                        CallFormatter.format(execution.invocation()) + " lacks the effect " + effect + ", and has "
+                                + result.effects(),
+                        null);
+            }
+        }
+    }
+
+    private Execution.Result runSpecification(Execution execution, Reply actual) {
+        try {
+            return execution.run(opened -> {
+                transaction = opened;
+                return execution.definition().contract().proxy(call -> {
+                    Object result = call.on(specification);
+                    if (result == null && actual.failure() != null) {
+                        throw wrongAnswer(execution, actual, "success", null);
+                    }
+                    return result == null ? actual.result() : result;
+                });
+            });
+        } catch (RuntimeException | AssertionError e) {
+            Throwable thrown = e instanceof RulesFailedException ? e.getCause() : e;
+            throw thrown instanceof ViolationException found
+                    ? found
+                    : wrongAnswer(execution, actual, Stacks.describe(thrown), thrown);
+        }
+    }
+
+    private static ViolationException wrongAnswer(Execution execution, Reply actual, String expected, Throwable cause) {
+        return new ViolationException(
+                Specification.AS_SPECIFIED,
+                "WRONG_ANSWER",
+                CallFormatter.format(execution.invocation()) + " was answered with " + CallFormatter.format(actual)
+                        + ", but by the specification with " + expected,
+                cause);
+    }
+}

@@ -1,0 +1,16 @@
+package dev.seaworthy.junit.typed;
+
+import dev.seaworthy.typed.Transaction;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * What a simulation checks of a service.
+ *
+ * @param specification null if there is none
+ * @param readsCode whether the {@link CodeCheck} runs
+ */
+record Checks(List<Invariant> invariants, Function<Transaction, ?> specification, boolean readsCode) {
+    record Invariant(String name, Predicate<Transaction> holds) {}
+}

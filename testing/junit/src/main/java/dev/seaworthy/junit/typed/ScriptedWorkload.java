@@ -1,0 +1,129 @@
+package dev.seaworthy.junit.typed;
+
+import dev.seaworthy.sim.testing.Call;
+import dev.seaworthy.sim.testing.Turn;
+import dev.seaworthy.sim.testing.Workload;
+import dev.seaworthy.typed.runtime.Contract;
+import dev.seaworthy.typed.runtime.Invocation;
+import dev.seaworthy.typed.runtime.Reply;
+import dev.seaworthy.typed.runtime.Request;
+import dev.seaworthy.typed.runtime.ServiceMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Turns scripts into single calls. A script runs with the answers that it has got so far, and is stopped at its first
+ * call without one. Its progress travels with that call.
+ */
+record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scripts) implements Workload {
+    /** How many scripts in a row may end without a call. */
+    private static final int EMPTY_SCRIPTS_MAX = 1_000;
+
+    /** An error, so that a script's handlers let it pass. */
+    private static final class SuspendedError extends Error {
+        private static final long serialVersionUID = 1;
+
+        SuspendedError() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Decodes the answer of a call, and keeps it for the rest of its script. */
+    private static final class Step implements Function<byte[], Object> {
+        private final Turn start;
+        private final List<Step> earlier;
+        private final ServiceMethod method;
+        private byte[] answer;
+
+        Step(Turn start, List<Step> earlier, ServiceMethod method) {
+            this.start = start;
+            this.earlier = earlier;
+            this.method = method;
+        }
+
+        @Override
+        public Object apply(byte[] bytes) {
+            answer = bytes;
+            return CallFormatter.format(Reply.decode(method, bytes));
+        }
+    }
+
+    @Override
+    public Call next(Turn turn) {
+        if (turn.lastCall() != null
+                && turn.lastCall().answer() instanceof Step last
+                && turn.number() == last.start.number() + last.earlier.size() + 1) {
+            Call next = new Replay(
+                            last.start.fromStart(),
+                            Stream.concat(last.earlier.stream(), Stream.of(last))
+                                    .toList())
+                    .run();
+            if (next != null) {
+                return next;
+            }
+        }
+        return Objects.requireNonNull(new Replay(turn, List.of()).run(), "the scripts make no call");
+    }
+
+    private final class Replay {
+        private final Turn turn;
+        private final List<Step> answered;
+        private final List<Exception> failures = new ArrayList<>();
+        private int calls;
+        private Call next;
+
+        Replay(Turn turn, List<Step> answered) {
+            this.turn = turn;
+            this.answered = answered;
+        }
+
+        /** Returns the first call without an answer; null if the script ends. */
+        Call run() {
+            S service = type.cast(Contract.of(type).proxy(this::answer));
+            try {
+                for (int i = 0; i < EMPTY_SCRIPTS_MAX && calls == 0 && next == null; i++) {
+                    turn.oneOf(scripts).run(service, turn);
+                }
+            } catch (SuspendedError expected) {
+                return next;
+            } catch (Exception e) {
+                if (!failures.contains(e)) {
+                    throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
+                }
+            }
+            return next;
+        }
+
+        private Object answer(Invocation call) throws Exception {
+            if (calls == answered.size()) {
+                // A finally block may make another call.
+                next = next == null ? encode(call) : next;
+                throw new SuspendedError();
+            }
+            Reply reply = Reply.decode(call.method(), answered.get(calls++).answer);
+            if (reply.failure() != null) {
+                failures.add(reply.failure());
+                throw reply.failure();
+            }
+            return reply.result();
+        }
+
+        private Call encode(Invocation call) {
+            if (call.method().kind() == ServiceMethod.Kind.TIMER) {
+                throw new IllegalArgumentException(call.method().name() + " is a timer, which clients cannot call");
+            }
+            Request.Encoded request = new Request(call).encode(Contract.of(type).version());
+            return new Call(
+                    call.method().kind() == ServiceMethod.Kind.COMMAND,
+                    CallFormatter.format(call),
+                    null,
+                    null,
+                    request.bytes(),
+                    new Step(turn, answered, call.method()),
+                    request.version());
+        }
+    }
+}

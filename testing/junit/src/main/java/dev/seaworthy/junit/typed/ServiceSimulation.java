@@ -1,0 +1,175 @@
+package dev.seaworthy.junit.typed;
+
+import dev.seaworthy.sim.testing.GroupSimulation;
+import dev.seaworthy.sim.testing.Simulation;
+import dev.seaworthy.sim.testing.Turn;
+import dev.seaworthy.sim.testing.Workload;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.runtime.Contract;
+import dev.seaworthy.typed.runtime.Definition;
+import dev.seaworthy.typed.runtime.MemoryMachine;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Tests a typed service in simulated clusters. It needs only the calls to try:
+ *
+ * <pre>{@code
+ * trial.run(ServiceSimulation.of(BANK).calls((bank, turn) -> bank.deposit(turn.oneOf(NAMES), turn.below(100))));
+ * }</pre>
+ *
+ * <p>That finds rules which throw, are not deterministic, or misuse their transaction. Whether they do what you mean is
+ * checked by {@linkplain #invariant invariants} and a {@linkplain #specification(Supplier) specification}.
+ *
+ * <p>Every configuration method returns a new simulation. Seeds run on all processors, so the given functions must
+ * share no mutable state.
+ *
+ * @param <S> the interface of the service
+ */
+public final class ServiceSimulation<S> {
+    /**
+     * What a client does: one call, or several that use the earlier results. Other clients run between them. An
+     * uncaught business error ends the script, and so does a call without an answer.
+     *
+     * <p>A script is run again from its start for each of its calls, so it must take all randomness from the turn, and
+     * change nothing outside itself. Some queries are answered by a stale replica.
+     */
+    @FunctionalInterface
+    public interface Script<S> {
+        /** Makes the calls. */
+        void run(S service, Turn turn) throws Exception;
+    }
+
+    private final Service<S> service;
+    private final List<Script<S>> scripts;
+    private final Checks checks;
+
+    /** Null without an upgrade. */
+    private final Service<?> previous;
+
+    private final Set<String> succeeded = ConcurrentHashMap.newKeySet();
+
+    private ServiceSimulation(Service<S> service, List<Script<S>> scripts, Checks checks, Service<?> previous) {
+        this.service = service;
+        this.scripts = scripts;
+        this.checks = checks;
+        this.previous = previous;
+    }
+
+    /** Simulates a service, with its tables in memory. */
+    public static <S> ServiceSimulation<S> of(Service<S> service) {
+        return new ServiceSimulation<>(service, List.of(), new Checks(List.of(), null, true), null);
+    }
+
+    /** Adds a script. Clients choose among all with equal probability. */
+    public ServiceSimulation<S> calls(Script<S> script) {
+        return new ServiceSimulation<>(
+                service, Stream.concat(scripts.stream(), Stream.of(script)).toList(), checks, previous);
+    }
+
+    /**
+     * Adds a condition that must hold after every command and timer; otherwise the property {@code Invariant} is
+     * violated.
+     *
+     * @param holds reads the state as a query does; it may also throw an {@link AssertionError}
+     */
+    public ServiceSimulation<S> invariant(String name, Predicate<Transaction> holds) {
+        List<Checks.Invariant> all = Stream.concat(
+                        checks.invariants().stream(), Stream.of(new Checks.Invariant(name, holds)))
+                .toList();
+        return with(new Checks(all, checks.specification(), checks.readsCode()));
+    }
+
+    /**
+     * Compares every answer with that of a plain, mutable implementation, which gets the same commands, timers and
+     * queries one at a time. A difference violates {@code AsSpecified}. Business errors are compared by type, and must
+     * leave that implementation unchanged. It may return null to accept any result.
+     */
+    public ServiceSimulation<S> specification(Supplier<? extends S> instances) {
+        return specification(transaction -> instances.get());
+    }
+
+    /**
+     * The same for an implementation that keeps a transaction. In each call, that gives the time, ids, random values
+     * and version which the rules get. The rules must have each timer and event that the implementation schedules,
+     * cancels or publishes there.
+     */
+    public ServiceSimulation<S> specification(Function<Transaction, ? extends S> instances) {
+        return with(new Checks(checks.invariants(), instances, checks.readsCode()));
+    }
+
+    /**
+     * Makes every run a rolling upgrade from an earlier definition, which may have other classes. Until the cluster's
+     * version rises, both must do the same.
+     */
+    public ServiceSimulation<S> upgradingFrom(Service<?> earlier) {
+        return new ServiceSimulation<>(service, scripts, checks, Objects.requireNonNull(earlier, "earlier"));
+    }
+
+    /** Allows the class of the rules to call the JDK's clocks, random numbers and settings, for example for logging. */
+    public ServiceSimulation<S> withoutCodeCheck() {
+        return with(new Checks(checks.invariants(), checks.specification(), false));
+    }
+
+    private ServiceSimulation<S> with(Checks other) {
+        return new ServiceSimulation<>(service, scripts, other, previous);
+    }
+
+    /**
+     * The simulation in one group, for further settings or for use without {@code Trial}.
+     *
+     * @throws IllegalStateException if there is no script, or the rules call a clock, random numbers or settings of the
+     *     JDK outside their queries
+     */
+    public Simulation inOneGroup() {
+        Simulation simulation = Simulation.of(this::newMachine)
+                .workload(checkedWorkload())
+                .jobs(Runtime.getRuntime().availableProcessors());
+        return previous == null ? simulation : simulation.upgradingFrom(this::previousMachine);
+    }
+
+    /** The same in many groups, each with its own state and clients. */
+    public GroupSimulation inManyGroups() {
+        GroupSimulation simulation = GroupSimulation.of(this::newMachine)
+                .workload(checkedWorkload())
+                .jobs(Runtime.getRuntime().availableProcessors());
+        return previous == null ? simulation : simulation.upgradingFrom(this::previousMachine);
+    }
+
+    /** The methods that have not returned normally in any run of this object so far, and so are not tested. */
+    public List<String> untestedMethods() {
+        return Contract.of(service.type()).methods().keySet().stream()
+                .filter(it -> !succeeded.contains(it))
+                .toList();
+    }
+
+    Workload checkedWorkload() {
+        if (scripts.isEmpty()) {
+            throw new IllegalStateException("the simulation has nothing to try: add a script with calls(…)");
+        } else if (checks.readsCode()) {
+            CodeCheck.requireDeterministic(definitionOf(service));
+        }
+        return new ScriptedWorkload<>(service.type(), scripts);
+    }
+
+    private CheckedMachine newMachine() {
+        return new CheckedMachine(
+                definitionOf(service), () -> new CallChecker(checks, succeeded::add), checks.specification() != null);
+    }
+
+    private CheckedMachine previousMachine() {
+        return new CheckedMachine(
+                definitionOf(previous), () -> (execution, result) -> {}, checks.specification() != null);
+    }
+
+    private static Definition definitionOf(Service<?> service) {
+        return ((MemoryMachine) service.inMemory()).definition();
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * Simulation tests of typed services. Start with {@link dev.seaworthy.junit.typed.ServiceSimulation}. Needs
+ * {@code seaworthy-typed}.
+ */
+package dev.seaworthy.junit.typed;

@@ -1,0 +1,242 @@
+package dev.seaworthy.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.junit.jqwik.Samples;
+import dev.seaworthy.junit.typed.ServiceSimulation;
+import dev.seaworthy.sim.testing.SeededSimulation;
+import dev.seaworthy.sim.testing.Simulation;
+import dev.seaworthy.sim.testing.SimulationResult;
+import dev.seaworthy.typed.Query;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.Since;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.Topic;
+import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.Version;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.regex.Pattern;
+import net.jqwik.api.Arbitraries;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each check of a typed service finds its mistake, names it, and passes the correct rules. */
+@Tag("slow")
+class ServiceMistakesTest {
+    private static final List<String> NAMES = List.of("ann", "bob");
+
+    interface Bank {
+        Table<String, Long> BALANCES = Table.of("balances", String.class, Long.class);
+        Topic<String> PAID = Topic.of("paid", String.class);
+
+        long transfer(String from, String to, long amount);
+
+        @Query
+        long balance(String name);
+    }
+
+    static class Rules implements Bank {
+        final Transaction tx;
+
+        Rules(Transaction tx) {
+            this.tx = tx;
+        }
+
+        @Override
+        public long transfer(String from, String to, long amount) {
+            if (tx.put(BALANCES, from, balance(from) - amount) < -10) {
+                throw new RejectedException("overdrawn");
+            }
+            announce(to);
+            return tx.put(BALANCES, to, balance(to) + credit(amount));
+        }
+
+        long credit(long amount) {
+            return amount;
+        }
+
+        void announce(String to) {
+            tx.publish(PAID, to);
+        }
+
+        @Override
+        public long balance(String name) {
+            return tx.get(BALANCES, name).orElse(0L);
+        }
+    }
+
+    record PlainBank(Transaction tx, Map<String, Long> balances) implements Bank {
+        @Override
+        public long transfer(String from, String to, long amount) {
+            if (balance(from) - amount < -10) {
+                throw new RejectedException("in other words");
+            }
+            tx.publish(PAID, to);
+            balances.merge(from, -amount, Long::sum);
+            return balances.merge(to, amount, Long::sum);
+        }
+
+        @Override
+        public long balance(String name) {
+            return balances.getOrDefault(name, 0L);
+        }
+    }
+
+    @Version(2)
+    interface NewBank extends Bank {
+        @Since(2)
+        void close(String name);
+    }
+
+    static class NewRules extends Rules implements NewBank {
+        NewRules(Transaction tx) {
+            super(tx);
+        }
+
+        @Override
+        long credit(long amount) {
+            return tx.version() >= 2 ? amount - 1 : amount;
+        }
+
+        @Override
+        public void close(String name) {
+            tx.remove(BALANCES, name);
+        }
+    }
+
+    private static <S extends Bank> ServiceSimulation<S> simulation(Class<S> type, Function<Transaction, S> rules) {
+        return ServiceSimulation.of(Service.of(type, rules))
+                .calls((bank, turn) -> bank.transfer(
+                        turn.oneOf(NAMES),
+                        turn.oneOf(NAMES),
+                        Samples.draw(Arbitraries.longs().between(0, 9), turn)))
+                .calls((bank, turn) -> bank.balance(turn.oneOf(NAMES)));
+    }
+
+    private static ServiceSimulation<Bank> crediting(LongUnaryOperator credits) {
+        return simulation(Bank.class, tx -> new Rules(tx) {
+            @Override
+            long credit(long amount) {
+                return credits.applyAsLong(amount);
+            }
+        });
+    }
+
+    private static Bank plain(Transaction tx) {
+        return new PlainBank(tx, new TreeMap<>());
+    }
+
+    private static boolean isBalanced(Transaction tx) {
+        return tx.scan(Bank.BALANCES).values().mapToLong(it -> it).sum() == 0;
+    }
+
+    private static void assertFinds(ServiceSimulation<?> service, String pattern) {
+        Simulation simulation = service.inOneGroup().seeds(1, 3);
+        String found =
+                simulation.shrink(simulation.run().failures().get(0), 100).toString();
+        assertTrue(
+                Pattern.compile(pattern).matcher(found.replaceAll("\\s+", " ")).find(), found);
+    }
+
+    private static void assertPasses(ServiceSimulation<?> service) {
+        for (SeededSimulation simulation : List.of(
+                service.inOneGroup().withoutScratchChecks().seeds(1, 20),
+                service.inManyGroups().withoutScratchChecks().seeds(1, 5))) {
+            SimulationResult result = simulation.run();
+            assertTrue(result.isClean(), result::toString);
+        }
+        assertEquals(List.of(), service.untestedMethods());
+    }
+
+    @Test
+    void correctRulesPassAllChecks() {
+        assertPasses(simulation(Bank.class, Rules::new)
+                .invariant("balanced", ServiceMistakesTest::isBalanced)
+                .specification(ServiceMistakesTest::plain));
+    }
+
+    @Test
+    void invariantNamesTheCallAndTheState() {
+        assertFinds(
+                crediting(it -> it == 7 ? 8 : it).invariant("balanced", ServiceMistakesTest::isBalanced),
+                "Invariant: 'balanced' does not hold after transfer\\(\"\\w+\", \"\\w+\", 7\\).*balances\\[");
+    }
+
+    @Test
+    void specificationShowsBothAnswers() {
+        assertFinds(
+                crediting(it -> it == 7 ? 8 : it).specification(ServiceMistakesTest::plain),
+                "AsSpecified: .*, 7\\) was answered with -?\\d+, but by the specification with -?\\d+");
+    }
+
+    @Test
+    void specificationFindsAForgottenEvent() {
+        Function<Transaction, Bank> silent = tx -> new Rules(tx) {
+            @Override
+            void announce(String to) {}
+        };
+        assertFinds(
+                simulation(Bank.class, silent).specification(ServiceMistakesTest::plain), "lacks the effect Publish");
+    }
+
+    @Test
+    void undeclaredExceptionNamesItsLine() {
+        assertFinds(
+                crediting(it -> 9 / it),
+                ", 0\\) threw java.lang.ArithmeticException.* at ServiceMistakesTest.java:\\d+");
+    }
+
+    @Test
+    void stateOutsideTheTablesMakesReplicasDiffer() {
+        AtomicLong calls = new AtomicLong();
+        assertFinds(crediting(it -> calls.incrementAndGet()), "StateMachineSafety.*transfer\\(");
+    }
+
+    @Test
+    void clockOfTheJdkIsFoundAlthoughAllReplicasAgree() {
+        ServiceSimulation<Bank> simulation = simulation(Bank.class, tx -> new Rules(tx) {
+            @Override
+            long credit(long amount) {
+                return Instant.now().isAfter(Instant.EPOCH) ? amount : 0;
+            }
+        });
+        String message = assertThrows(IllegalStateException.class, simulation::inOneGroup)
+                .getMessage();
+        assertTrue(message.contains("credit calls Instant.now"), message);
+        assertNotNull(simulation.withoutCodeCheck().inOneGroup());
+    }
+
+    @Test
+    void upgradePassesOnlyIfNewBehaviorWaitsForItsVersion() {
+        Service<Bank> old = Service.of(Bank.class, Rules::new);
+        assertPasses(simulation(NewBank.class, NewRules::new)
+                .calls((bank, turn) -> bank.close("ann"))
+                .upgradingFrom(old));
+
+        Function<Transaction, NewBank> eager = tx -> new NewRules(tx) {
+            @Override
+            long credit(long amount) {
+                return amount - 1;
+            }
+        };
+        assertFinds(simulation(NewBank.class, eager).upgradingFrom(old), "does not wait for the cluster's version");
+    }
+
+    @Test
+    void methodThatNoScriptCallsIsUntested() {
+        ServiceSimulation<NewBank> simulation = simulation(NewBank.class, NewRules::new);
+        assertTrue(
+                simulation.inOneGroup().withoutScratchChecks().seeds(1, 1).run().isClean());
+        assertEquals(List.of("close"), simulation.untestedMethods());
+    }
+}

@@ -1,0 +1,85 @@
+package dev.seaworthy.typed;
+
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.typed.runtime.Contract;
+import dev.seaworthy.typed.runtime.Definition;
+import dev.seaworthy.typed.runtime.DiskMachine;
+import dev.seaworthy.typed.runtime.MemoryMachine;
+import dev.seaworthy.typed.store.WriteBufferBudget;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Defines a replicated service, and creates its state machines.
+ *
+ * <pre>{@code
+ * Service<Bank> BANK = Service.of(Bank.class, BankRules::new);
+ *
+ * builder.stateMachine(BANK.inMemory());    // or durableStateMachine(BANK.onDisk())
+ * Bank bank = ServiceClient.of(Bank.class, server).blocking();
+ * }</pre>
+ *
+ * <p>Every method of the interface is a command, unless it is a {@link Query} or a {@link Timer}. Arguments, results,
+ * rows and events may be {@code boolean}, {@code int}, {@code long}, {@code double} and their wrappers, {@code String},
+ * {@code byte[]}, {@code BigInteger}, {@code BigDecimal}, {@code UUID}, {@code Instant}, {@code Duration},
+ * {@code LocalDate}, {@code LocalTime}, {@code LocalDateTime}, enums, records, sealed interfaces of records,
+ * {@code Optional}, {@code List}, {@code Set} and {@code Map}. None may be null.
+ *
+ * <p>A {@link RejectedException}, or an exception that the method declares, undoes the call and reaches the caller. Any
+ * other exception of a command or timer halts every replica until the code is corrected.
+ *
+ * <p>Immutable and thread safe.
+ *
+ * @param <S> the interface
+ */
+public final class Service<S> {
+    private static final WriteBufferBudget PROCESS_BUDGET = new WriteBufferBudget(192L << 20);
+
+    private final Class<S> type;
+    private final Definition definition;
+    private final WriteBufferBudget budget;
+
+    private Service(Class<S> type, Definition definition, WriteBufferBudget budget) {
+        this.type = type;
+        this.definition = definition;
+        this.budget = budget;
+    }
+
+    /**
+     * Defines a service.
+     *
+     * @param rules creates the rules for one call, on any thread, and must not use the transaction yet. They must be
+     *     deterministic, and keep all state in tables
+     * @param others the tables and topics that are not in static fields of the rules or the interface
+     * @throws IllegalArgumentException if a method, type, field or name is not supported; the message names it
+     */
+    public static <S> Service<S> of(Class<S> type, Function<Transaction, ? extends S> rules, Declaration... others) {
+        return new Service<>(type, new Definition(Contract.of(type), rules, List.of(others)), PROCESS_BUDGET);
+    }
+
+    /** The interface. */
+    public Class<S> type() {
+        return type;
+    }
+
+    /** Returns a new, empty state machine with its tables on the heap. */
+    public InMemoryStateMachine inMemory() {
+        return new MemoryMachine(definition);
+    }
+
+    /** Returns a factory of state machines with their tables in LevelDB. */
+    public DurableStateMachine.Factory onDisk() {
+        return directory -> DiskMachine.open(definition, directory, budget);
+    }
+
+    /**
+     * The same service with its own budget for the write buffers of all its replicas on disk, which are outside the
+     * heap. By default, all services of a process share 192 MiB.
+     *
+     * @throws IllegalArgumentException if it is less than 1 MiB
+     */
+    public Service<S> withWriteBufferBytes(long bytes) {
+        return new Service<>(type, definition, new WriteBufferBudget(bytes));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.seaworthy.typed;
+
+import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.client.Subscription;
+import dev.seaworthy.typed.runtime.Caller;
+import dev.seaworthy.typed.runtime.Contract;
+import dev.seaworthy.typed.runtime.InvocationRecorder;
+import dev.seaworthy.typed.runtime.Request;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Calls a service through a {@link StateMachineHandle}: a server in this process, a remote cluster, or one group.
+ *
+ * <p>A command that returns was executed exactly once, and one that throws a business error had no effect. Queries are
+ * linearizable. Every other outcome is a {@link ServiceException}. Calls that are pending together have no order.
+ *
+ * <p>Thread-safe. It holds no resources: timeouts, retries and connections are those of the handle.
+ *
+ * @param <S> the interface
+ */
+public final class ServiceClient<S> {
+    private final Class<S> type;
+    private final Caller caller;
+
+    private ServiceClient(Class<S> type, Caller caller) {
+        this.type = type;
+        this.caller = caller;
+    }
+
+    /**
+     * Creates a client, which needs only the interface.
+     *
+     * @throws IllegalArgumentException if {@link Service#of} would refuse the interface
+     */
+    public static <S> ServiceClient<S> of(Class<S> type, StateMachineHandle handle) {
+        return new ServiceClient<>(
+                type,
+                new Caller(
+                        Contract.of(type),
+                        Objects.requireNonNull(handle, "handle"),
+                        new AtomicLong(),
+                        Request.ANY_TERM,
+                        false));
+    }
+
+    /**
+     * The interface with methods that wait for their outcome. An interrupted call is {@code UNKNOWN}, and keeps the
+     * thread's interrupt status.
+     */
+    public S blocking() {
+        return type.cast(caller.contract().proxy(caller::await));
+    }
+
+    /**
+     * Begins a call. The future fails with what the blocking call would throw; cancelling it does not withdraw the
+     * call.
+     *
+     * @throws IllegalArgumentException unless the function only returns the result of one method
+     */
+    @SuppressWarnings("unchecked") // the function returns what its method does
+    public <R> CompletableFuture<R> callAsync(ServiceCall<S, R> call) {
+        return (CompletableFuture<R>) caller.send(InvocationRecorder.recordCall(type, call));
+    }
+
+    /** The same for a method without a result. */
+    public CompletableFuture<Void> runAsync(ServiceAction<S> call) {
+        return caller.send(InvocationRecorder.recordAction(type, call)).thenAccept(result -> {});
+    }
+
+    /**
+     * A view whose queries go to the nearest replica, and need no leader if that has reached the {@link #position}.
+     * They reflect all that this client and its views have written or read, but may lack the commands of others.
+     */
+    public ServiceClient<S> nearest() {
+        return new ServiceClient<>(
+                type, new Caller(caller.contract(), caller.handle(), caller.position(), caller.term(), true));
+    }
+
+    /**
+     * A view whose commands are {@code REFUSED} unless the leader of this term appends them. It fences the background
+     * jobs of a former leader.
+     *
+     * @param term as a {@code LeadershipListener} gets it
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public ServiceClient<S> inTerm(long term) {
+        if (term < 1) {
+            throw new IllegalArgumentException("terms begin at 1, not at " + term);
+        }
+        return new ServiceClient<>(
+                type, new Caller(caller.contract(), caller.handle(), caller.position(), term, caller.readsNearest()));
+    }
+
+    /** The log index of the newest state that this client and its views have seen; 0 before the first answer. */
+    public long position() {
+        return caller.position().get();
+    }
+
+    /** Raises the position to that of another client of the same group, so that this one reads its writes, too. */
+    public void advanceTo(long position) {
+        caller.position().accumulateAndGet(position, Math::max);
+    }
+
+    /**
+     * Subscribes to a topic's future events, as {@link StateMachineHandle} does. An event that this code cannot read
+     * ends the subscription.
+     */
+    public <E> Subscription subscribe(Topic<E> topic, Consumer<? super E> listener) {
+        return caller.handle().subscribe(topic.name(), Caller.decoding(topic, listener));
+    }
+
+    /** The same, beginning with retained events, such as from {@link Subscription#nextSequence}. */
+    public <E> Subscription subscribe(Topic<E> topic, long fromSequence, Consumer<? super E> listener) {
+        return caller.handle().subscribe(topic.name(), fromSequence, Caller.decoding(topic, listener));
+    }
+}

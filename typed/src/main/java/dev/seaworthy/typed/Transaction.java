@@ -1,0 +1,82 @@
+package dev.seaworthy.typed;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * All that one call of the rules may read and do. A command's writes, timers and events take effect together, unless it
+ * throws a business error. A query sees the state after one command, and may use only {@link #get}, {@link #contains},
+ * {@link #size}, {@link #scan}, {@link #isScheduled} and {@link #version}.
+ *
+ * <p>Values are copied in both directions, collections that were read are unmodifiable, and nothing may be null. A key
+ * takes at most 8 KiB, a value 16 MiB, and all effects of a call 64 MiB; beyond that, the call is refused. A failed
+ * read or write ends the call, even if the rules catch it.
+ *
+ * <p>Valid only during its call, on its thread. Not for users to implement: later releases may add methods.
+ */
+public interface Transaction {
+    /** The value of a key. */
+    <K, V> Optional<V> get(Table<K, V> table, K key);
+
+    /** Whether the table has this key. */
+    <K> boolean contains(Table<K, ?> table, K key);
+
+    /** The number of rows, in constant time. */
+    long size(Table<?, ?> table);
+
+    /** All rows, in ascending order of their keys. */
+    <K, V> Scan<K, V> scan(Table<K, V> table);
+
+    /** Inserts or replaces a row, and returns the new value. */
+    <K, V> V put(Table<K, V> table, K key, V value);
+
+    /** Removes a row, and returns whether there was one. */
+    <K> boolean remove(Table<K, ?> table, K key);
+
+    /** The next number of a named sequence, from 1. Each group has its own sequences. */
+    long nextId(String sequence);
+
+    /**
+     * The leader's wall clock, to the millisecond. It never goes back, and a timer sees at least its delay pass, unless
+     * a leader's clock was more than ten minutes ahead.
+     */
+    Instant now();
+
+    /**
+     * A random number from 0 to below a positive bound. Like all random values here, it is predictable, so let clients
+     * generate secrets.
+     */
+    int randomInt(int bound);
+
+    /** A random UUID of version 4. */
+    UUID randomUuid();
+
+    /** A random element of a collection, which must have one. The choice depends on its order. */
+    <T> T oneOf(Collection<T> choices);
+
+    /**
+     * Calls a {@link Timer} method or a command after a delay, in a transaction of its own and in place of any timer
+     * with the same id.
+     *
+     * @param service the interface of this service
+     */
+    <S> void schedule(String timerId, Duration delay, Class<S> service, ServiceAction<S> call);
+
+    /** Cancels a timer, and returns whether it was pending. */
+    boolean cancel(String timerId);
+
+    /** Whether a timer is pending. */
+    boolean isScheduled(String timerId);
+
+    /** Publishes an event to the subscribers of a topic. */
+    <E> void publish(Topic<E> topic, E event);
+
+    /**
+     * The {@link Version} that all replicas support; in a query, that of the last command. Changed behavior must depend
+     * on it.
+     */
+    int version();
+}

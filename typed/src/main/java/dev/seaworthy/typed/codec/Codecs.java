@@ -1,0 +1,133 @@
+package dev.seaworthy.typed.codec;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives codecs from declared types. Not thread safe. */
+public final class Codecs {
+    /** By class and type arguments, also those that are still being derived. */
+    private final Map<List<Object>, Codec> known = new HashMap<>();
+
+    private Codecs() {}
+
+    /**
+     * @param where names the use of the type, for errors
+     * @throws IllegalArgumentException if the type or a part of it is not supported
+     */
+    public static Codec of(Type type, String where) {
+        return new Codecs().derive(type, Map.of(), where);
+    }
+
+    private Codec derive(Type type, Map<Type, Codec> variables, String where) {
+        if (type instanceof Class<?> plain && plain.getTypeParameters().length == 0) {
+            return derive(plain, List.of(), where);
+        } else if (type instanceof ParameterizedType generic) {
+            List<Codec> arguments = Stream.of(generic.getActualTypeArguments())
+                    .map(it -> derive(it, variables, where))
+                    .toList();
+            return derive((Class<?>) generic.getRawType(), arguments, where);
+        } else if (variables.containsKey(type)) {
+            return variables.get(type);
+        }
+        throw unsupported(where, type, "name concrete type arguments, if need be as the component of a record");
+    }
+
+    private Codec derive(Class<?> type, List<Codec> arguments, String where) {
+        if (known.containsKey(List.of(type, arguments))) {
+            return known.get(List.of(type, arguments));
+        } else if (type == List.class || type == Set.class || type == Map.class) {
+            return new CollectionCodec(type, arguments.get(0), type == Map.class ? arguments.get(1) : null);
+        } else if (type == Optional.class && !(arguments.get(0) instanceof OptionalCodec)) {
+            return new OptionalCodec(arguments.get(0));
+        } else if (type.isEnum()) {
+            return ofEnum(type);
+        } else if (type.isRecord()) {
+            return ofRecord(type, arguments, where);
+        } else if (type.isSealed() && type.isInterface() && arguments.isEmpty()) {
+            SealedCodec codec = new SealedCodec();
+            known.put(List.of(type, arguments), codec);
+            addVariants(codec, type, 1, where);
+            return codec;
+        }
+        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        return ScalarCodec.ALL.stream()
+                .filter(it -> it.type() == boxed)
+                .findFirst()
+                .orElseThrow(() -> unsupported(
+                        where,
+                        type,
+                        "use a record, an enum, a sealed interface without type parameters, one Optional, List, Set, Map, "
+                                + ScalarCodec.ALL.stream()
+                                        .map(it -> it.type().getSimpleName())
+                                        .collect(Collectors.joining(", "))));
+    }
+
+    private static Codec ofEnum(Class<?> type) {
+        Map<String, EnumCodec.Constant> constants = new LinkedHashMap<>();
+        for (Enum<?> value : (Enum<?>[]) type.getEnumConstants()) {
+            int since = Reflection.since(Reflection.call(() -> type.getField(value.name())));
+            constants.put(value.name(), new EnumCodec.Constant(value, since));
+        }
+        return new EnumCodec(constants);
+    }
+
+    private Codec ofRecord(Class<?> type, List<Codec> arguments, String where) {
+        Map<Type, Codec> variables = new HashMap<>();
+        arguments.forEach(it -> variables.put(type.getTypeParameters()[variables.size()], it));
+        Class<?>[] parameters = Stream.of(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        RecordCodec codec =
+                new RecordCodec(Reflection.accessible(Reflection.call(() -> type.getDeclaredConstructor(parameters))));
+        known.put(List.of(type, arguments), codec);
+        List<RecordCodec.Component> components = new ArrayList<>();
+        for (RecordComponent component : type.getRecordComponents()) {
+            String field = type.getSimpleName() + "." + component.getName() + " in " + where;
+            Codec ofComponent = derive(component.getGenericType(), variables, field);
+            int since = Reflection.since(component);
+            if (since > 1 && ofComponent.empty() == null) {
+                throw new IllegalArgumentException(
+                        field + " is absent in older data, and its type has no empty value: make it Optional");
+            }
+            components.add(new RecordCodec.Component(
+                    component.getName(),
+                    components.size(),
+                    Reflection.accessible(component.getAccessor()),
+                    ofComponent,
+                    since));
+        }
+        codec.define(components);
+        return codec;
+    }
+
+    private void addVariants(SealedCodec codec, Class<?> type, int since, String where) {
+        if (type.isSealed() && type.isInterface()) {
+            Stream.of(type.getPermittedSubclasses())
+                    .forEach(it -> addVariants(codec, it, Math.max(since, Reflection.since(it)), where));
+            return;
+        } else if (!type.isRecord()) {
+            throw unsupported(where, type, "a sealed interface may permit only records");
+        }
+        SealedCodec.Variant variant = new SealedCodec.Variant(derive(type, Map.of(), where), since);
+        if (!codec.variants
+                .computeIfAbsent(type.getSimpleName(), name -> variant)
+                .equals(variant)) {
+            throw unsupported(where, type, "the records of a sealed interface need different simple names");
+        }
+    }
+
+    private static IllegalArgumentException unsupported(String where, Type type, String remedy) {
+        return new IllegalArgumentException(where + " has the unsupported type " + type.getTypeName() + ": " + remedy);
+    }
+}

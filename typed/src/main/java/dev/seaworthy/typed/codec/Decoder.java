@@ -1,0 +1,107 @@
+package dev.seaworthy.typed.codec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.io.IOException;
+
+/** Reads one JSON document as a version of the service would. Not thread safe. */
+public final class Decoder {
+    /** The version of a client, which reads all that it knows, and skips the components of newer versions. */
+    public static final int ANY_VERSION = Integer.MAX_VALUE;
+
+    /** Neither earlier documents nor an application's default limits may change what is accepted. */
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Encoder.BYTES_MAX)
+                    .build())
+            .build();
+
+    private static final int NAME_LENGTH_MAX = 100;
+
+    /** Reads a document, beginning at its first token. */
+    public interface Content<T> {
+        T readFrom(Decoder in) throws IOException;
+    }
+
+    private final JsonParser json;
+    private final int version;
+    private int depth;
+
+    private Decoder(JsonParser json, int version) {
+        this.json = json;
+        this.version = version;
+    }
+
+    /** @param name for errors */
+    public static <T> T decode(String name, byte[] bytes, int version, Content<T> content) {
+        try (JsonParser json = JSON.createParser(bytes)) {
+            Decoder in = new Decoder(json, version).next();
+            T value = content.readFrom(in);
+            in.next().expect(null, "one JSON document");
+            return value;
+        } catch (InvalidValueException e) {
+            throw e.in(name);
+        } catch (IOException e) {
+            throw new InvalidValueException("is not valid JSON, or has a number out of range").in(name);
+        }
+    }
+
+    /** Reads the value at the current token. */
+    public Object read(String name, Codec codec) throws IOException {
+        if (++depth > Encoder.DEPTH_MAX) {
+            throw new LimitExceededException("the nesting of a value", Encoder.DEPTH_MAX, "levels");
+        }
+        try {
+            return codec.read(this);
+        } catch (InvalidValueException e) {
+            throw e.in(name);
+        } finally {
+            depth--;
+        }
+    }
+
+    /** Advances to the next token. */
+    public Decoder next() throws IOException {
+        json.nextToken();
+        return this;
+    }
+
+    public boolean isAt(JsonToken token) {
+        return json.currentToken() == token;
+    }
+
+    /** Returns the parser, if it is at this token. */
+    public JsonParser expect(JsonToken token, String what) {
+        if (!isAt(token)) {
+            throw new InvalidValueException("must be " + what);
+        }
+        return json;
+    }
+
+    public String text() throws IOException {
+        return expect(JsonToken.VALUE_STRING, "a string").getText();
+    }
+
+    public JsonParser integer() {
+        return expect(JsonToken.VALUE_NUMBER_INT, "an integer");
+    }
+
+    public JsonParser json() {
+        return json;
+    }
+
+    public int version() {
+        return version;
+    }
+
+    /**
+     * The same error for a name that this code lacks and for one of a later version, so that old and new code agree.
+     */
+    public static InvalidValueException unknown(String kind, String name) {
+        return new InvalidValueException(
+                "has the unknown " + kind + " " + name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX)));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.seaworthy.typed.codec;
+
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A record, as an object with its components in the order of their names. Empty components of later versions are
+ * omitted.
+ */
+final class RecordCodec implements Codec {
+    /** @param position among the parameters of the constructor */
+    record Component(String name, int position, Method accessor, Codec codec, int since) {
+        Object of(Object record) {
+            return Reflection.call(() -> accessor.invoke(record));
+        }
+    }
+
+    private final Constructor<?> constructor;
+    private final Map<String, Component> components = new LinkedHashMap<>();
+
+    RecordCodec(Constructor<?> constructor) {
+        this.constructor = constructor;
+    }
+
+    /** Called once. It is a second step because a record may contain its own type. */
+    void define(List<Component> all) {
+        all.stream().sorted(Comparator.comparing(Component::name)).forEach(it -> components.put(it.name(), it));
+    }
+
+    List<Component> inDeclaredOrder() {
+        return components.values().stream()
+                .sorted(Comparator.comparingInt(Component::position))
+                .toList();
+    }
+
+    Class<?> type() {
+        return constructor.getDeclaringClass();
+    }
+
+    @Override
+    public void write(Encoder out, Object record) throws IOException {
+        out.json().writeStartObject();
+        for (Component component : components.values()) {
+            Object value = component.of(record);
+            if (component.since() == 1
+                    || !Objects.deepEquals(value, component.codec().empty()) && out.tryUse(component.since())) {
+                out.json().writeFieldName(component.name());
+                out.write(component.name(), component.codec(), value);
+            }
+        }
+        out.json().writeEndObject();
+    }
+
+    @Override
+    public Object read(Decoder in) throws IOException {
+        in.expect(JsonToken.START_OBJECT, "an object");
+        Object[] values = new Object[components.size()];
+        while (in.next().isAt(JsonToken.FIELD_NAME)) {
+            String name = in.json().currentName();
+            Component component = components.get(name);
+            if (component != null && component.since() <= in.version()) {
+                values[component.position()] = in.next().read(name, component.codec());
+            } else if (in.version() == Decoder.ANY_VERSION) {
+                in.next().json().skipChildren();
+            } else {
+                throw Decoder.unknown("component", name);
+            }
+        }
+        for (Component component : components.values()) {
+            if (values[component.position()] == null) {
+                if (component.since() == 1) {
+                    throw new InvalidValueException("is missing").in(component.name());
+                }
+                values[component.position()] = component.codec().empty();
+            }
+        }
+        return create(values);
+    }
+
+    Object create(Object[] values) {
+        try {
+            return Reflection.call(() -> constructor.newInstance(values));
+        } catch (RuntimeException e) {
+            InvalidValueException invalid = new InvalidValueException("is refused by the constructor of its record");
+            invalid.initCause(e);
+            throw invalid;
+        }
+    }
+
+    @Override
+    public void describe(Schema.Place place) {
+        if (place.enter(this, "record")) {
+            components.forEach((name, it) -> it.codec().describe(place.child(name, it.since())));
+        }
+    }
+}

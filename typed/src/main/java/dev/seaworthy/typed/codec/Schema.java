@@ -1,0 +1,120 @@
+package dev.seaworthy.typed.codec;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The structure of all that a service stores, by path, with the version that has added each part. Its text has the
+ * service's version in the first line, and then a line for each path: the path, its version and its type, separated by
+ * tabs. Not thread safe while it is being built.
+ */
+public final class Schema {
+    private static final int BYTES_MAX = 256 << 10;
+
+    private record Item(int since, String type) {}
+
+    private final int version;
+    private final TreeMap<String, Item> items = new TreeMap<>();
+    private int bytes;
+
+    /** A path that is being described. */
+    public final class Place {
+        private final Place parent;
+        private final String path;
+        private final int since;
+        private Codec entered;
+
+        private Place(Place parent, String path, int since) {
+            if (since < 1 || since > version) {
+                throw new IllegalArgumentException(
+                        path + " is new in version " + since + ", but the service has the versions 1 to " + version
+                                + ": state its version with @Version on the interface");
+            }
+            this.parent = parent;
+            this.path = path;
+            this.since = parent == null ? since : Math.max(since, parent.since);
+        }
+
+        public Place child(String name, int childSince) {
+            return new Place(this, path + "." + name, childSince);
+        }
+
+        public void add(String type) {
+            items.put(path, new Item(since, type));
+            bytes += line(path).getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > BYTES_MAX) {
+                throw new LimitExceededException("at " + path + ", the schema", BYTES_MAX, "bytes");
+            }
+        }
+
+        /** Adds a type with parts. Returns false if it is within itself, so that they must not be added again. */
+        boolean enter(Codec codec, String type) {
+            for (Place outer = parent; outer != null; outer = outer.parent) {
+                if (codec.equals(outer.entered)) {
+                    add("as " + outer.path);
+                    return false;
+                }
+            }
+            entered = codec;
+            add(type);
+            return true;
+        }
+    }
+
+    public Schema(int version) {
+        this.version = version;
+    }
+
+    /** The inverse of {@link #toString}. */
+    public static Schema parse(String text) {
+        Schema schema = new Schema(Integer.parseInt(text.lines().findFirst().orElseThrow()));
+        text.lines()
+                .skip(1)
+                .map(line -> line.split("\t", -1))
+                .forEach(it -> schema.items.put(it[0], new Item(Integer.parseInt(it[1]), it[2])));
+        return schema;
+    }
+
+    public Place root(String name, int since) {
+        return new Place(null, name, since);
+    }
+
+    /** The first way in which this schema differs from a stored one, in the versions that the cluster has used. */
+    public Optional<String> conflictWith(Schema stored, int clusterVersion) {
+        if (version < clusterVersion) {
+            return Optional.of("the cluster runs version " + clusterVersion + ", but this code has version " + version
+                    + ": upgrade it");
+        }
+        int used = Math.min(clusterVersion, stored.version);
+        return Stream.concat(stored.items.keySet().stream(), items.keySet().stream())
+                .flatMap(path -> conflict(stored.items.get(path), items.get(path), used).map(path::concat).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> conflict(Item stored, Item own, int used) {
+        if (stored == null || stored.since() > used) {
+            return Optional.of(" is new: mark it with @Since(" + (used + 1)
+                            + "), or a table or topic with since, and raise @Version")
+                    .filter(any -> own != null && own.since() <= used);
+        } else if (own == null) {
+            return Optional.of(" was removed or renamed: put it back");
+        } else if (!own.type().equals(stored.type())) {
+            return Optional.of(" was changed from " + stored.type() + " to " + own.type()
+                    + ": change it back, and add a new one instead");
+        }
+        return Optional.of(" was added in version " + stored.since() + ", not " + own.since() + ": correct its @Since")
+                .filter(any -> own.since() != stored.since());
+    }
+
+    private String line(String path) {
+        return path + "\t" + items.get(path).since() + "\t" + items.get(path).type() + "\n";
+    }
+
+    @Override
+    public String toString() {
+        return items.keySet().stream().map(this::line).collect(Collectors.joining("", version + "\n", ""));
+    }
+}

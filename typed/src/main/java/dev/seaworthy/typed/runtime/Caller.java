@@ -1,0 +1,133 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.client.StateMachineException.Kind;
+import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.client.Subscription;
+import dev.seaworthy.typed.ServiceException;
+import dev.seaworthy.typed.Topic;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Sends the calls of one view of a client. Thread-safe.
+ *
+ * @param position the newest that the client has seen
+ */
+public record Caller(
+        Contract contract, StateMachineHandle handle, AtomicLong position, long term, boolean readsNearest) {
+    /** Makes a call, and throws its failure with the stack of this thread. */
+    public Object await(Invocation call) throws Exception {
+        try {
+            return send(call).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ServiceException(
+                    Kind.UNKNOWN,
+                    "interrupted while waiting for " + call.method().name(),
+                    e);
+        } catch (ExecutionException e) {
+            throw (Exception) e.getCause().fillInStackTrace();
+        }
+    }
+
+    /** The future fails only with a business error or a {@link ServiceException}. */
+    public CompletableFuture<Object> send(Invocation call) {
+        ServiceMethod method = call.method();
+        boolean isQuery = method.kind() == ServiceMethod.Kind.QUERY;
+        Request.Encoded request;
+        try {
+            request = new Request(call, term, contract.version() == 1 ? 0 : contract.version())
+                    .encode(contract.version());
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(
+                    new ServiceException(Kind.REFUSED, method.name() + " was not sent: " + e.getMessage(), e));
+        }
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
+        CompletableFuture<Reply> unused = (isQuery ? query(method, request.bytes()) : execute(method, request))
+                .whenComplete((reply, failure) -> {
+                    if (failure != null) {
+                        outcome.completeExceptionally(translate(method, failure));
+                        return;
+                    }
+                    position.accumulateAndGet(reply.position(), Math::max);
+                    if (reply.failure() == null) {
+                        outcome.complete(reply.result());
+                    } else {
+                        outcome.completeExceptionally(reply.failure());
+                    }
+                });
+        return outcome;
+    }
+
+    private CompletableFuture<Reply> execute(ServiceMethod method, Request.Encoded request) {
+        return decoded(method, handle.execute(request.bytes(), request.version()))
+                .thenCompose(reply -> reply.status().equals(Reply.TOO_EARLY)
+                        ? executeAfterUpgrade(method, request)
+                        : CompletableFuture.completedFuture(reply));
+    }
+
+    /**
+     * A new group begins at version 1, and needs a moment to reach that of its code. Its first commands wait for that,
+     * so that they get the new behavior. If a replica is down or has older code, they run at the version that the group
+     * has.
+     */
+    private CompletableFuture<Reply> executeAfterUpgrade(ServiceMethod method, Request.Encoded first) {
+        // The caller may have changed its arguments meanwhile.
+        Invocation call = Request.decode(contract, method.kind(), first.bytes(), contract.version())
+                .invocation();
+        byte[] bytes = new Request(call, term, 0).encode(contract.version()).bytes();
+        return decoded(
+                method,
+                handle.execute(bytes, contract.version())
+                        .exceptionallyCompose(
+                                failure -> translate(method, failure).kind() == Kind.UNKNOWN
+                                        ? CompletableFuture.failedFuture(failure)
+                                        : handle.execute(bytes, first.version())));
+    }
+
+    private CompletableFuture<Reply> query(ServiceMethod method, byte[] query) {
+        if (!readsNearest) {
+            return decoded(method, handle.query(query));
+        }
+        long seen = position.get();
+        return decoded(method, handle.queryNearest(query))
+                .thenCompose(nearest -> nearest.position() >= seen
+                        ? CompletableFuture.completedFuture(nearest)
+                        : decoded(method, handle.query(query)).thenApply(current -> {
+                            // After a restore, no replica may have the position that was seen.
+                            position.compareAndSet(seen, current.position());
+                            return current;
+                        }));
+    }
+
+    private static CompletableFuture<Reply> decoded(ServiceMethod method, CompletableFuture<byte[]> reply) {
+        return reply.thenApply(bytes -> Reply.decode(method, bytes));
+    }
+
+    private static ServiceException translate(ServiceMethod method, Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (cause instanceof StateMachineException ofHandle) {
+            return new ServiceException(ofHandle.kind(), method.name() + ": " + ofHandle.getMessage(), ofHandle);
+        }
+        return new ServiceException(
+                Kind.UNKNOWN,
+                method.name() + " may have been executed, but "
+                        + (cause instanceof InvalidValueException
+                                ? cause.getMessage() + ": give this client the service's current interface"
+                                : cause),
+                cause);
+    }
+
+    /** Adapts a listener to the events of a handle. */
+    public static <E> Consumer<Subscription.Event> decoding(Topic<E> topic, Consumer<? super E> listener) {
+        ValueFormat<E> format = ValueFormat.of(topic);
+        return event -> listener.accept(format.decode(event.payload(), Decoder.ANY_VERSION));
+    }
+}

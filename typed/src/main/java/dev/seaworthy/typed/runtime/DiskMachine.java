@@ -1,0 +1,118 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
+import dev.seaworthy.typed.store.Checkpoints;
+import dev.seaworthy.typed.store.State;
+import dev.seaworthy.typed.store.TableDatabase;
+import dev.seaworthy.typed.store.WriteBufferBudget;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A service with its tables in LevelDB. The changes of a batch stay on the heap until it is committed. */
+public final class DiskMachine implements DurableStateMachine {
+    private static final long BATCH_BYTES_MAX = 4 << 20;
+
+    private final Dispatcher dispatcher;
+    private final TableDatabase database;
+
+    /** What the open batch is based on. */
+    private LevelDbSnapshot committed;
+
+    private DiskMachine(Definition definition, TableDatabase database) {
+        dispatcher = new Dispatcher(definition, (execution, result) -> {});
+        this.database = database;
+        committed = database.snapshot();
+    }
+
+    public static DiskMachine open(Definition definition, Path directory, WriteBufferBudget budget) throws IOException {
+        DiskMachine machine = new DiskMachine(definition, TableDatabase.open(directory, budget));
+        try {
+            machine.dispatcher.continueFrom(State.of(machine.committed));
+            machine.dispatcher.schemas.check(machine.dispatcher.state());
+            return machine;
+        } catch (RuntimeException e) {
+            machine.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public byte[] apply(CommandContext context, byte[] command) {
+        return dispatcher.apply(context, command);
+    }
+
+    @Override
+    public void onTimer(CommandContext context, String timerId) {
+        dispatcher.onTimer(context, timerId);
+    }
+
+    @Override
+    public int version() {
+        return dispatcher.definition.contract.version();
+    }
+
+    @Override
+    public Optional<String> stampSchema(int clusterVersion) {
+        return dispatcher.schemas.toStamp(clusterVersion);
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        try (LevelDbSnapshot view = database.snapshot()) {
+            return dispatcher.query(State.of(view), query);
+        }
+    }
+
+    @Override
+    public boolean isBatchFull() {
+        return dispatcher.changedBytes() >= BATCH_BYTES_MAX;
+    }
+
+    @Override
+    public OptionalLong stateDigest() {
+        return OptionalLong.of(dispatcher.state().digest().low());
+    }
+
+    @Override
+    public void commit(int slot, byte[] record) {
+        database.commit(dispatcher.state(), slot, record);
+        committed.close();
+        committed = database.snapshot();
+        dispatcher.continueFrom(State.of(committed));
+    }
+
+    @Override
+    public byte[] readRecord(int slot) {
+        return committed.get(TableDatabase.recordKey(slot));
+    }
+
+    @Override
+    public void sync() {
+        database.sync();
+    }
+
+    @Override
+    public CheckpointWriter checkpoint(Path directory) {
+        LevelDbSnapshot pinned = database.snapshot();
+        return () -> {
+            try (pinned) {
+                Checkpoints.write(pinned, directory);
+            }
+        };
+    }
+
+    @Override
+    public void verifyCheckpoint(Path directory) throws IOException {
+        Checkpoints.verify(directory);
+    }
+
+    @Override
+    public void close() {
+        committed.close();
+        database.close();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.store.State;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * One call with all that it depends on. Running it changes nothing.
+ *
+ * @param environment null for a query
+ */
+public record Execution(
+        Definition definition, State state, OpenTransaction.Environment environment, Invocation invocation) {
+    /** @param bytes about the memory that the changes take */
+    public record Result(State state, byte[] reply, List<Effect> effects, long bytes) {}
+
+    /**
+     * @throws LimitExceededException if the call has to be refused
+     * @throws RuntimeException if the rules or the database have failed
+     */
+    public Result run(Function<Transaction, ?> rules) {
+        ServiceMethod method = invocation.method();
+        // The answers of queries are not compared, so they need not wait for the cluster's version.
+        int version = environment == null ? definition.contract.version() : state.version();
+        OpenTransaction transaction = new OpenTransaction(definition, state, environment);
+        Object result;
+        try {
+            result = invocation.on(rules.apply(transaction));
+        } catch (Exception thrown) {
+            transaction.guard.close();
+            ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));
+            return new Result(state, Reply.ofError(state.position(), version, error, thrown), List.of(), 0);
+        }
+        transaction.guard.close();
+        return new Result(
+                state.with(transaction.rows()),
+                Reply.ofResult(state.position(), version, method, result),
+                transaction.effects,
+                transaction.bytes());
+    }
+
+    /** Reads a state as a query does. */
+    public <T> T read(State other, Function<Transaction, T> reader) {
+        OpenTransaction transaction = new OpenTransaction(definition, other, null);
+        T result = reader.apply(transaction);
+        transaction.guard.close();
+        return result;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.ServiceAction;
+import dev.seaworthy.typed.ServiceCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Finds out which call a function names, by running it on a proxy. Stateless. */
+public final class InvocationRecorder {
+    /** Unlike zero, these are changed by arithmetic, which shows that a function has used its result. */
+    private static final Map<Class<?>, Object> PLACEHOLDERS = Map.of(
+            boolean.class,
+            false,
+            int.class,
+            -1_234_567_891,
+            long.class,
+            -1_234_567_891_234L,
+            double.class,
+            -1.234567891);
+
+    private static final String RULE = "the function must make exactly one call of the service, and not use its result";
+
+    private InvocationRecorder() {}
+
+    /** @throws IllegalArgumentException if the function breaks the rule */
+    public static <S> Invocation recordCall(Class<S> type, ServiceCall<S, ?> call) {
+        Object[] returned = new Object[1];
+        Invocation invocation = recordAction(type, service -> returned[0] = call.on(service));
+        if (!Objects.equals(returned[0], placeholderOf(invocation))) {
+            throw new IllegalArgumentException(RULE + ": use thenApply on the future");
+        }
+        return invocation;
+    }
+
+    /** @throws IllegalArgumentException if the function breaks the rule */
+    public static <S> Invocation recordAction(Class<S> type, ServiceAction<S> action) {
+        List<Invocation> calls = new ArrayList<>(1);
+        try {
+            action.on(type.cast(Contract.of(type).proxy(invocation -> {
+                calls.add(invocation);
+                return placeholderOf(invocation);
+            })));
+        } catch (Exception e) {
+            throw calls.isEmpty() && e instanceof RuntimeException ofArguments
+                    ? ofArguments
+                    : new IllegalArgumentException(RULE + ", but it threw " + e, e);
+        }
+        if (calls.size() != 1) {
+            throw new IllegalArgumentException(RULE + ", but it made " + calls.size());
+        }
+        return calls.get(0);
+    }
+
+    private static Object placeholderOf(Invocation invocation) {
+        return PLACEHOLDERS.get(invocation.method().method().getReturnType());
+    }
+}

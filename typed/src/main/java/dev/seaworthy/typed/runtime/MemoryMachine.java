@@ -1,0 +1,82 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.store.State;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** A service with its tables on the heap. A snapshot takes constant time, because the state is immutable. */
+public final class MemoryMachine implements InMemoryStateMachine, Digested {
+    private final Dispatcher dispatcher;
+
+    public MemoryMachine(Definition definition) {
+        this(definition, (execution, result) -> {});
+    }
+
+    /** @param observer gets every call that the rules have answered */
+    public MemoryMachine(Definition definition, BiConsumer<Execution, Execution.Result> observer) {
+        dispatcher = new Dispatcher(definition, observer);
+    }
+
+    public Definition definition() {
+        return dispatcher.definition;
+    }
+
+    @Override
+    public byte[] apply(CommandContext context, byte[] command) {
+        return dispatcher.apply(context, command);
+    }
+
+    @Override
+    public void onTimer(CommandContext context, String timerId) {
+        dispatcher.onTimer(context, timerId);
+    }
+
+    @Override
+    public int version() {
+        return dispatcher.definition.contract.version();
+    }
+
+    @Override
+    public Optional<String> stampSchema(int clusterVersion) {
+        return dispatcher.schemas.toStamp(clusterVersion);
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        return dispatcher.query(dispatcher.state(), query);
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        return dispatcher.state()::writeTo;
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+        State restored = State.read(in);
+        dispatcher.schemas.check(restored);
+        dispatcher.continueFrom(restored);
+    }
+
+    @Override
+    public StateDigest digest() {
+        return dispatcher.state().digest();
+    }
+
+    @Override
+    public boolean sharesArrays() {
+        return true;
+    }
+
+    /** All rows, for people. */
+    public String dump() {
+        return definition().dump(dispatcher.state().rows());
+    }
+}

@@ -1,0 +1,239 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.Scan;
+import dev.seaworthy.typed.ServiceAction;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.Topic;
+import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.store.Rows;
+import dev.seaworthy.typed.store.State;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Collects the changes of one call, without touching the state that it began with. Not thread safe. */
+final class OpenTransaction implements Transaction {
+    private static final long BYTES_MAX = 64 << 20;
+
+    final CallGuard guard = new CallGuard();
+    final List<Effect> effects = new ArrayList<>();
+    private final Definition definition;
+    private final int version;
+
+    /** Null in a query. */
+    private final Environment environment;
+
+    private Rows rows;
+    private long bytes;
+    private long draws;
+
+    // A write needs the previous value, which the rules have usually just read.
+    private byte[] lastKey;
+    private byte[] lastValue;
+
+    /** What a command or timer gets in place of a clock and a source of randomness. */
+    record Environment(long epochMillis, StateDigest seed) {}
+
+    OpenTransaction(Definition definition, State state, Environment environment) {
+        this.definition = definition;
+        this.environment = environment;
+        rows = state.rows();
+        version = state.version();
+    }
+
+    Rows rows() {
+        return rows;
+    }
+
+    /** About the memory that its changes take. */
+    long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public <K, V> Optional<V> get(Table<K, V> table, K key) {
+        return guard.run(() -> get(definition.formatOf(table), key));
+    }
+
+    private <K, V> Optional<V> get(TableFormat<K, V> format, K key) {
+        return Optional.ofNullable(read(format.encodeKey(key))).map(value -> format.values.decode(value, version));
+    }
+
+    @Override
+    public <K> boolean contains(Table<K, ?> table, K key) {
+        return guard.run(() -> read(definition.formatOf(table).encodeKey(key)) != null);
+    }
+
+    @Override
+    public long size(Table<?, ?> table) {
+        return guard.run(() ->
+                get(TableFormat.SIZES, definition.formatOf(table).table.name()).orElse(0L));
+    }
+
+    @Override
+    public <K, V> Scan<K, V> scan(Table<K, V> table) {
+        return guard.run(
+                () -> new TableScan<>(new TableScan.Source<>(definition.formatOf(table), rows, version, guard)));
+    }
+
+    @Override
+    public <K, V> V put(Table<K, V> table, K key, V value) {
+        return inCommand("put", () -> {
+            TableFormat<K, V> format = definition.formatOf(table);
+            if (table.since() <= version && !write(format.encodeKey(key), format.values.encode(value, version))) {
+                if (version < definition.contract.version()) {
+                    format.requireStorable(key, version);
+                }
+                add(TableFormat.SIZES, table.name(), 1);
+            }
+            return value;
+        });
+    }
+
+    @Override
+    public <K> boolean remove(Table<K, ?> table, K key) {
+        return inCommand("remove", () -> {
+            boolean existed = write(definition.formatOf(table).encodeKey(key), null);
+            if (existed) {
+                add(TableFormat.SIZES, table.name(), -1);
+            }
+            return existed;
+        });
+    }
+
+    @Override
+    public long nextId(String sequence) {
+        return inCommand("nextId", () -> add(TableFormat.SEQUENCES, sequence, 1));
+    }
+
+    private long add(TableFormat<String, Long> counters, String name, long amount) {
+        long sum = get(counters, name).orElse(0L) + amount;
+        write(counters.encodeKey(name), counters.values.encode(sum, version));
+        return sum;
+    }
+
+    private byte[] read(byte[] key) {
+        if (!Arrays.equals(key, lastKey)) {
+            lastValue = rows.get(key);
+            lastKey = key;
+        }
+        return lastValue;
+    }
+
+    /** Returns whether the row existed. */
+    private boolean write(byte[] key, byte[] value) {
+        byte[] previous = read(key);
+        if (previous != null || value != null) {
+            count(key.length + (value == null ? 0 : value.length));
+            rows = rows.with(key, previous, value);
+            lastValue = value;
+        }
+        return previous != null;
+    }
+
+    private void count(int size) {
+        bytes += size + Rows.OVERHEAD_BYTES;
+        if (bytes > BYTES_MAX) {
+            throw new LimitExceededException("the transaction", BYTES_MAX, "bytes");
+        }
+    }
+
+    @Override
+    public Instant now() {
+        return inCommand("now", () -> Instant.ofEpochMilli(environment.epochMillis()));
+    }
+
+    @Override
+    public int randomInt(int bound) {
+        if (bound < 1) {
+            throw new IllegalArgumentException("a random choice needs at least one possibility, not " + bound);
+        }
+        return (int) Long.remainderUnsigned(draw().low(), bound);
+    }
+
+    @Override
+    public UUID randomUuid() {
+        Digest bits = draw();
+        // RFC 9562, section 5.4: six bits are the version and the variant.
+        return new UUID(bits.high() & ~0xF000L | 0x4000L, bits.low() >>> 2 | Long.MIN_VALUE);
+    }
+
+    @Override
+    public <T> T oneOf(Collection<T> choices) {
+        return List.copyOf(choices).get(randomInt(choices.size()));
+    }
+
+    /** The JDK's generators do not promise the same numbers in every release. */
+    private Digest draw() {
+        return inCommand(
+                "random numbers",
+                () -> new Digest(environment.seed().high(), environment.seed().low()).add(++draws));
+    }
+
+    @Override
+    public <S> void schedule(String timerId, Duration delay, Class<S> service, ServiceAction<S> call) {
+        Invocation invocation = InvocationRecorder.recordAction(service, call);
+        inCommand("schedule", () -> {
+            if (!service.isAssignableFrom(definition.contract.type())
+                    || invocation.method().kind() == ServiceMethod.Kind.QUERY) {
+                throw new IllegalArgumentException(
+                        invocation.method().name() + " is no command or timer of this service");
+            }
+            write(
+                    TableFormat.TIMERS.encodeKey(timerId),
+                    new Request(invocation).encode(version).bytes());
+            return effects.add(new Effect.Schedule(timerId, Objects.requireNonNull(delay, "delay")));
+        });
+    }
+
+    @Override
+    public boolean cancel(String timerId) {
+        return inCommand(
+                "cancel",
+                () -> write(TableFormat.TIMERS.encodeKey(timerId), null) && effects.add(new Effect.Cancel(timerId)));
+    }
+
+    @Override
+    public boolean isScheduled(String timerId) {
+        return guard.run(() -> read(TableFormat.TIMERS.encodeKey(timerId)) != null);
+    }
+
+    @Override
+    public <E> void publish(Topic<E> topic, E event) {
+        inCommand("publish", () -> {
+            ValueFormat<E> format = definition.formatOf(topic);
+            if (topic.since() <= version) {
+                byte[] json = format.encode(event, version);
+                count(json.length);
+                effects.add(new Effect.Publish(topic.name(), new String(json, StandardCharsets.UTF_8)));
+            }
+            return null;
+        });
+    }
+
+    @Override
+    public int version() {
+        return version;
+    }
+
+    private <T> T inCommand(String name, Supplier<T> operation) {
+        return guard.run(
+                environment != null
+                        ? operation
+                        : () -> {
+                            throw new IllegalStateException("a query can only read the state, and cannot use " + name
+                                    + ": remove @Query, or pass the value as an argument");
+                        });
+    }
+}

@@ -1,0 +1,89 @@
+package dev.seaworthy.typed.runtime;
+
+import com.fasterxml.jackson.core.JsonToken;
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.ServiceException;
+import dev.seaworthy.typed.codec.Codec;
+import dev.seaworthy.typed.codec.Codecs;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.Encoder;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import java.io.IOException;
+
+/**
+ * The answer to a {@link Request}: {@code [position,"status",content]}. A business error has its simple name as the
+ * status.
+ *
+ * @param position that of the state which has answered
+ * @param result null if there is none
+ * @param failure a business error or a {@link ServiceException}; null if the call has succeeded
+ */
+public record Reply(long position, String status, Object result, Exception failure) {
+    // No class can have these names.
+    private static final String OK = "+ok";
+    static final String REFUSED = "-refused";
+
+    /** Refused for its {@link Request#firstVersion}. */
+    static final String TOO_EARLY = "-early";
+
+    private static final Codec TEXT = Codecs.of(String.class, "a message");
+
+    static byte[] ofResult(long position, int version, ServiceMethod method, Object result) {
+        try {
+            return encode(position, version, OK, method.result(), result);
+        } catch (InvalidValueException e) {
+            throw e.in(method.name());
+        }
+    }
+
+    static byte[] ofError(long position, int version, ErrorType type, Exception error) {
+        return encode(position, version, type.name(), type.codec(), type.contentOf(error));
+    }
+
+    static byte[] ofRefusal(long position, String status, String reason) {
+        return encode(position, 1, status, TEXT, reason);
+    }
+
+    private static byte[] encode(long position, int version, String status, Codec codec, Object content) {
+        return new Encoder(version).encode(out -> {
+            out.json().writeStartArray();
+            out.json().writeNumber(position);
+            out.json().writeString(status);
+            if (codec == null) {
+                out.json().writeNull();
+            } else {
+                out.write("result", codec, content);
+            }
+            out.json().writeEndArray();
+        });
+    }
+
+    public static Reply decode(ServiceMethod method, byte[] bytes) {
+        return Decoder.decode("the reply", bytes, Decoder.ANY_VERSION, in -> {
+            in.expect(JsonToken.START_ARRAY, "an array");
+            long position = in.next().integer().getLongValue();
+            String status = in.next().text();
+            in.next();
+            Reply reply = status.equals(OK)
+                    ? new Reply(
+                            position, status, method.result() == null ? null : in.read("result", method.result()), null)
+                    : new Reply(position, status, null, readFailure(method, status, in));
+            in.next().expect(JsonToken.END_ARRAY, "an array of three");
+            return reply;
+        });
+    }
+
+    private static Exception readFailure(ServiceMethod method, String status, Decoder in) throws IOException {
+        ErrorType type = method.errors().get(status);
+        if (type != null) {
+            return type.create(in.read(status, type.codec()));
+        } else if (status.equals(REFUSED) || status.equals(TOO_EARLY)) {
+            return new ServiceException(
+                    StateMachineException.Kind.REFUSED, method.name() + " was refused: " + in.text(), null);
+        }
+        // An error that a newer version has added.
+        in.json().skipChildren();
+        return new RejectedException(in.isAt(JsonToken.VALUE_STRING) ? status + ": " + in.text() : status);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.machine.CommandHandler;
+import dev.seaworthy.typed.codec.Schema;
+import dev.seaworthy.typed.store.Rows;
+import dev.seaworthy.typed.store.State;
+import java.util.Optional;
+
+/**
+ * Keeps the schema in the state, and refuses code that conflicts with it. The schema comes through the log, from a
+ * leader's stamp: if each replica stored its own, changed code that replays the log would agree with itself.
+ */
+final class SchemaGuard {
+    private static final byte[] KEY = TableFormat.SCHEMA.encodeKey("");
+
+    private final Definition definition;
+
+    /** The version of the state if that has this code's schema; otherwise 0. */
+    private volatile int currentVersion;
+
+    SchemaGuard(Definition definition) {
+        this.definition = definition;
+    }
+
+    /** See {@link CommandHandler#stampSchema}. Thread-safe. */
+    Optional<String> toStamp(int clusterVersion) {
+        return Optional.of(currentVersion == clusterVersion ? "" : definition.schemaText);
+    }
+
+    /** Stores a leader's schema, unless it conflicts: an incompatible member can lead before it has applied its log. */
+    Rows adopt(State state, String offered) {
+        boolean conflicts = storedIn(state)
+                .flatMap(it -> Schema.parse(offered).conflictWith(Schema.parse(it), state.version()))
+                .isPresent();
+        return conflicts
+                ? state.rows()
+                : state.rows().with(KEY, state.rows().get(KEY), TableFormat.SCHEMA.values.encode(offered, 1));
+    }
+
+    /** @throws IllegalArgumentException if this code must not use the state */
+    void check(State state) {
+        String stored = storedIn(state).orElse("");
+        if (stored.isEmpty() && state.position() > 0) {
+            throw new IllegalArgumentException(
+                    "the log has the commands of a state machine that is no typed service: start that one, or use new directories");
+        } else if (!stored.isEmpty()) {
+            definition
+                    .schema
+                    .conflictWith(Schema.parse(stored), state.version())
+                    .ifPresent(conflict -> {
+                        throw new IllegalArgumentException(
+                                definition.contract.type().getSimpleName() + " is incompatible with the stored state: "
+                                        + conflict);
+                    });
+        }
+        currentVersion = stored.equals(definition.schemaText) ? state.version() : 0;
+    }
+
+    private static Optional<String> storedIn(State state) {
+        return Optional.ofNullable(state.rows().get(KEY)).map(it -> TableFormat.SCHEMA.values.decode(it, 1));
+    }
+}

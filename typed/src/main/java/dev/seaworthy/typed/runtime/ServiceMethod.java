@@ -1,0 +1,90 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.Query;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.Timer;
+import dev.seaworthy.typed.codec.Codec;
+import dev.seaworthy.typed.codec.Codecs;
+import dev.seaworthy.typed.codec.Reflection;
+import dev.seaworthy.typed.codec.Schema;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A method of a service's interface.
+ *
+ * @param result null if it has none
+ * @param errors by their names
+ */
+public record ServiceMethod(
+        Method method, Kind kind, int since, List<Argument> arguments, Codec result, Map<String, ErrorType> errors) {
+    public enum Kind {
+        COMMAND,
+        QUERY,
+        TIMER;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    record Argument(String name, Codec codec) {}
+
+    static ServiceMethod of(Method method) {
+        String where = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+        List<Argument> arguments = new ArrayList<>();
+        for (Type type : method.getGenericParameterTypes()) {
+            String name = "argument" + (arguments.size() + 1);
+            arguments.add(new Argument(name, Codecs.of(type, name + " of " + where)));
+        }
+        Map<String, ErrorType> errors = new TreeMap<>();
+        Stream.concat(Stream.of(RejectedException.class), Stream.of(method.getExceptionTypes()))
+                .flatMap(it -> ErrorType.allOf(it, where))
+                .forEach(it -> {
+                    if (errors.computeIfAbsent(it.name(), name -> it).type() != it.type()) {
+                        throw new IllegalArgumentException(
+                                where + " has two exceptions named " + it.name() + ": rename one");
+                    }
+                });
+        return new ServiceMethod(
+                Reflection.accessible(method),
+                method.isAnnotationPresent(Timer.class)
+                        ? Kind.TIMER
+                        : method.isAnnotationPresent(Query.class) ? Kind.QUERY : Kind.COMMAND,
+                Reflection.since(method),
+                List.copyOf(arguments),
+                method.getReturnType() == void.class
+                        ? null
+                        : Codecs.of(method.getGenericReturnType(), "the result of " + where),
+                errors);
+    }
+
+    public String name() {
+        return method.getName();
+    }
+
+    /** The most specific business error that an exception is. */
+    Optional<ErrorType> errorOf(Exception thrown) {
+        return errors.values().stream()
+                .filter(it -> it.type().isInstance(thrown))
+                .reduce((one, other) -> one.type().isAssignableFrom(other.type()) ? other : one);
+    }
+
+    void describe(Schema schema) {
+        Schema.Place place = schema.root(kind.word() + " " + name(), since);
+        place.add("(" + arguments.stream().map(Argument::name).collect(Collectors.joining(", ")) + ")"
+                + (result == null ? "" : " with a result"));
+        arguments.forEach(it -> it.codec().describe(place.child(it.name(), 1)));
+        if (result != null) {
+            result.describe(place.child("result", 1));
+        }
+    }
+}

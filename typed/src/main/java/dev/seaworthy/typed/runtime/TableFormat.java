@@ -1,0 +1,72 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.codec.KeyBuffer;
+import dev.seaworthy.typed.codec.KeyCodec;
+import dev.seaworthy.typed.codec.Schema;
+import dev.seaworthy.typed.store.Rows;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The rows of one table. Their keys begin with its name and a zero byte. Immutable. */
+final class TableFormat<K, V> {
+    // The library's own tables. No other name can begin with that character.
+    static final TableFormat<String, String> SCHEMA = own("#schema", String.class);
+    static final TableFormat<String, Long> SIZES = own("#sizes", Long.class);
+    static final TableFormat<String, Long> SEQUENCES = own("#sequences", Long.class);
+
+    /** Its values are requests. */
+    static final TableFormat<String, String> TIMERS = own("#timers", String.class);
+
+    final Table<K, V> table;
+    final byte[] prefix;
+    final ValueFormat<V> values;
+    private final ValueFormat<K> keysAsValues;
+    private final KeyCodec keys;
+
+    TableFormat(Table<K, V> table) {
+        this.table = table;
+        prefix = (table.name() + "\0").getBytes(StandardCharsets.US_ASCII);
+        keysAsValues = ValueFormat.of(table.keyType(), "table " + table.name() + ".key");
+        keys = KeyCodec.of(table.keyType(), keysAsValues.name());
+        values = ValueFormat.of(table.valueType(), "table " + table.name() + ".value");
+    }
+
+    private static <V> TableFormat<String, V> own(String name, Class<V> valueType) {
+        return new TableFormat<>(Table.of(name, String.class, valueType));
+    }
+
+    byte[] encodeKey(K key) {
+        return keys.write(keysAsValues.name(), new KeyBuffer(prefix), key).toBytes();
+    }
+
+    byte[] encodePrefix(Object... leading) {
+        return keys.writePrefix(new KeyBuffer(prefix), leading).toBytes();
+    }
+
+    @SuppressWarnings("unchecked") // the codec is that of K
+    K decodeKey(byte[] key) {
+        return (K) keys.read(new KeyBuffer(key, prefix.length));
+    }
+
+    /** Throws if the key has a constant of a later version. */
+    void requireStorable(K key, int version) {
+        keysAsValues.encode(key, version);
+    }
+
+    void describe(Schema schema) {
+        Schema.Place place = schema.root("table " + table.name(), table.since());
+        place.add("key" + keys.order());
+        keysAsValues.codec().describe(place.child("key", 1));
+        values.codec().describe(place.child("value", 1));
+    }
+
+    /** The rows, for people. */
+    Stream<String> dump(Rows rows) {
+        return Stream.generate(rows.scan(prefix, Rows.endOf(prefix), false)::next)
+                .takeWhile(Objects::nonNull)
+                .map(it -> table.name() + "[" + decodeKey(it.getKey()) + "]="
+                        + new String(it.getValue(), StandardCharsets.UTF_8));
+    }
+}

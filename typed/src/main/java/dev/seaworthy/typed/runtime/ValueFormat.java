@@ -1,0 +1,31 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.Topic;
+import dev.seaworthy.typed.codec.Codec;
+import dev.seaworthy.typed.codec.Codecs;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.Encoder;
+
+/**
+ * The values of a table, or the events of a topic.
+ *
+ * @param name for errors
+ */
+record ValueFormat<V>(String name, Codec codec) {
+    static <V> ValueFormat<V> of(Class<V> type, String name) {
+        return new ValueFormat<>(name, Codecs.of(type, name));
+    }
+
+    static <E> ValueFormat<E> of(Topic<E> topic) {
+        return of(topic.eventType(), "topic " + topic.name());
+    }
+
+    byte[] encode(V value, int version) {
+        return new Encoder(version).encode(out -> out.write(name, codec, value));
+    }
+
+    @SuppressWarnings("unchecked") // the codec is that of V
+    V decode(byte[] bytes, int version) {
+        return (V) Decoder.decode(name, bytes, version, codec::read);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.seaworthy.typed.store;
+
+import dev.seaworthy.engine.entry.Encodable;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+
+/**
+ * The format of snapshots and of the files of checkpoints: "SWT1", keys and values that each follow their length as 32
+ * bits, a length of 0, and a CRC-32C of all that. Stateless.
+ */
+final class PairStream {
+    /** Above all other keys. */
+    static final byte[] LAST_KEY = {-1};
+
+    private static final byte[] MAGIC = {'S', 'W', 'T', '1'};
+
+    private PairStream() {}
+
+    static RowCursor allOf(Rows rows) {
+        return rows.scan(State.HEADER_KEY, LAST_KEY, false);
+    }
+
+    /** Writes pairs until they take so many bytes. Returns whether there may be more. */
+    static boolean write(RowCursor pairs, OutputStream stream, long bytesMax) throws IOException {
+        CRC32C checksum = new CRC32C();
+        DataOutputStream out =
+                new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(stream, checksum)));
+        out.write(MAGIC);
+        long bytes = 0;
+        for (Map.Entry<byte[], byte[]> pair = pairs.next();
+                pair != null;
+                pair = bytes < bytesMax ? pairs.next() : null) {
+            Encodable.writeBytes(out, pair.getKey());
+            Encodable.writeBytes(out, pair.getValue());
+            bytes += (long) pair.getKey().length + pair.getValue().length;
+        }
+        out.writeInt(0);
+        out.flush();
+        out.writeInt((int) checksum.getValue());
+        out.flush();
+        return bytes >= bytesMax;
+    }
+
+    /** The pairs are sound only if this returns. */
+    static void read(InputStream stream, BiConsumer<byte[], byte[]> pairs) throws IOException {
+        CRC32C checksum = new CRC32C();
+        DataInputStream in = new DataInputStream(new CheckedInputStream(new BufferedInputStream(stream), checksum));
+        if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
+            throw new IOException(
+                    "this is not the state of a typed service: start the state machine that has written it");
+        }
+        for (byte[] key = Encodable.readBytes(in); key.length > 0; key = Encodable.readBytes(in)) {
+            pairs.accept(key, Encodable.readBytes(in));
+        }
+        if ((int) checksum.getValue() != in.readInt()) {
+            throw new IOException("the state of the service has a wrong checksum");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.seaworthy.typed.store;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.session.SortedTree;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The whole state of a service. Immutable. All but the rows is stored as the <i>header</i>: the format as a byte, and
+ * then the digest of the rows and the other components, big-endian.
+ *
+ * @param position the index of the last command or timer; 0 if there was none
+ * @param version the cluster's version at that entry
+ * @param clockOffsetMillis the wall clock minus the cluster time
+ */
+public record State(Rows rows, long position, int version, long clockOffsetMillis) {
+    public static final State EMPTY = new State(Rows.EMPTY, 0, 1, 0);
+
+    static final byte[] HEADER_KEY = {0, 0};
+
+    private static final byte FORMAT = 1;
+
+    public State with(Rows changed) {
+        return new State(changed, position, version, clockOffsetMillis);
+    }
+
+    public StateDigest digest() {
+        return StateDigest.of(
+                new Digest().add(rows.digest()).add(position).add(version).add(clockOffsetMillis));
+    }
+
+    byte[] header() {
+        return ByteBuffer.allocate(1 + 3 * Long.BYTES + Integer.BYTES)
+                .put(FORMAT)
+                .putLong(rows.digest())
+                .putLong(position)
+                .putInt(version)
+                .putLong(clockOffsetMillis)
+                .array();
+    }
+
+    static State of(byte[] header, SortedTree<byte[], byte[]> changes, LevelDbSnapshot base) {
+        if (header == null || header[0] != FORMAT) {
+            throw new IllegalArgumentException(
+                    "the state of the service is damaged, or a newer release has written it");
+        }
+        ByteBuffer in = ByteBuffer.wrap(header).position(1);
+        return new State(new Rows(changes, base, in.getLong()), in.getLong(), in.getInt(), in.getLong());
+    }
+
+    /** What a database holds. Valid until the snapshot is closed. */
+    public static State of(LevelDbSnapshot stored) {
+        return of(stored.get(HEADER_KEY), Rows.EMPTY.changes(), stored);
+    }
+
+    /** Writes a state in memory. */
+    public void writeTo(OutputStream out) throws IOException {
+        PairStream.write(PairStream.allOf(rows.with(HEADER_KEY, null, header())), out, Long.MAX_VALUE);
+    }
+
+    /** Reads and verifies such a state. */
+    public static State read(InputStream in) throws IOException {
+        StateVerifier verifier = new StateVerifier();
+        AtomicReference<SortedTree<byte[], byte[]>> pairs = new AtomicReference<>(Rows.EMPTY.changes());
+        PairStream.read(
+                in, verifier.andThen((key, value) -> pairs.set(pairs.get().with(key, value))));
+        verifier.requireComplete();
+        return of(pairs.get().get(HEADER_KEY), pairs.get().without(HEADER_KEY), null);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.seaworthy.typed.store;
+
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LevelDbOptions;
+import dev.seaworthy.storage.LevelDbStore;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The LevelDB database of one replica. For one thread at a time, except {@link #snapshot} and {@link #flush}. */
+public final class TableDatabase {
+    /** The log keeps the disk's reserve. */
+    public static final LevelDbOptions OPTIONS = new LevelDbOptions(8 << 20, 4 << 10, 0);
+
+    private static final String FOLDER = "tables";
+    private static final int IMPORT_BATCH_BYTES = 1 << 20;
+
+    /** Written only with this object's lock. */
+    private final LevelDbStore store;
+
+    private final WriteBufferBudget budget;
+    private WriteBatch batch = new WriteBatch();
+    private long batchBytes;
+
+    private TableDatabase(LevelDbStore store, WriteBufferBudget budget) {
+        this.store = store;
+        this.budget = budget;
+    }
+
+    /** Opens a directory that is empty, has a database, or has a checkpoint. */
+    public static TableDatabase open(Path directory, WriteBufferBudget budget) throws IOException {
+        Path folder = directory.resolve(FOLDER);
+        if (Files.notExists(folder) || Directories.isEmpty(folder)) {
+            create(folder);
+        }
+        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
+        // refuses a database that ends before its log begins.
+        TableDatabase database = new TableDatabase(LevelDbStore.openCutting(folder, OPTIONS), budget);
+        try {
+            Checkpoints.importInto(database, directory);
+            return database;
+        } catch (IOException | RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    private static void create(Path folder) throws IOException {
+        Path unfinished = folder.resolveSibling(FOLDER + ".new");
+        Directories.delete(unfinished);
+        Directories.delete(folder);
+        List<Path> checkpoint = Checkpoints.filesIn(folder.getParent());
+        for (Path file : Folders.list(folder.getParent())) {
+            if (!checkpoint.contains(file) && !file.endsWith(Layout.NATIVE)) {
+                throw new IOException(
+                        file + " does not belong to a typed service: start the state machine that has written it");
+            }
+        }
+        try (LevelDbStore store = LevelDbStore.create(unfinished, OPTIONS)) {
+            store.write(
+                    new WriteBatch().put(State.HEADER_KEY, State.EMPTY.header()).put(PairStream.LAST_KEY, new byte[1]),
+                    true);
+        }
+        Directories.rename(unfinished, folder);
+    }
+
+    /** The key of one of the engine's records. */
+    public static byte[] recordKey(int slot) {
+        return new byte[] {0, 1, (byte) (slot >> Byte.SIZE), (byte) slot};
+    }
+
+    /** Stores the changes of a state and a record, atomically. */
+    public void commit(State state, int slot, byte[] record) {
+        state.rows().changes().forEach(it -> add(it.key(), it.value()));
+        add(State.HEADER_KEY, state.header());
+        add(recordKey(slot), record);
+        write(false);
+    }
+
+    /** Stores a pair, at the latest in the next {@link #sync}. */
+    void put(byte[] key, byte[] value) {
+        add(key, value);
+        if (batchBytes >= IMPORT_BATCH_BYTES) {
+            write(false);
+        }
+    }
+
+    public void sync() {
+        write(true);
+    }
+
+    private void add(byte[] key, byte[] value) {
+        batch = value.length == 0 ? batch.delete(key) : batch.put(key, value);
+        batchBytes += (long) key.length + value.length + Rows.OVERHEAD_BYTES;
+    }
+
+    private void write(boolean sync) {
+        synchronized (this) {
+            store.write(batch, sync);
+        }
+        // Without the lock, because this may flush another database.
+        budget.onWritten(this, batchBytes);
+        batch = new WriteBatch();
+        batchBytes = 0;
+    }
+
+    /** Frees the write buffer. */
+    synchronized void flush() {
+        try {
+            store.flush();
+        } catch (StoreException ofAnotherReplica) {
+            // The database is closed, or its own next write reports the failure.
+        }
+    }
+
+    public LevelDbSnapshot snapshot() {
+        return store.snapshot();
+    }
+
+    public synchronized void close() {
+        budget.release(this);
+        store.close();
+    }
+}

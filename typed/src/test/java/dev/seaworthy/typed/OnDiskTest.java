@@ -1,0 +1,158 @@
+package dev.seaworthy.typed;
+
+import static dev.seaworthy.typed.Sandbox.TEXTS;
+import static dev.seaworthy.typed.Sandbox.assertFails;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.typed.Sandbox.Calls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class OnDiskTest {
+    private static final String MEBIBYTE = "x".repeat(1 << 20);
+
+    private final Sandbox box = new Sandbox();
+
+    @TempDir
+    Path home;
+
+    private DurableStateMachine database;
+
+    @BeforeEach
+    void open() throws Exception {
+        database = box.open(home.resolve("first"));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        database.close();
+    }
+
+    private void fill(int rows) {
+        box.command(tx -> IntStream.range(0, rows).forEach(i -> tx.put(TEXTS, "key" + i, MEBIBYTE)));
+        assertEquals(rows >= 4, database.isBatchFull());
+        box.query(tx -> assertFalse(database.isBatchFull()));
+    }
+
+    private Path checkpoint() throws Exception {
+        Path copy = Files.createTempDirectory(home, "copy");
+        database.checkpoint(copy).write();
+        return copy;
+    }
+
+    private static void flipBit(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2 + 1_000] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    @Test
+    void queryKeepsItsViewWhileBatchesAreCommitted() {
+        fill(3);
+        box.query(tx -> {
+            box.command(other -> other.remove(TEXTS, "key1"));
+            box.command(other -> other.put(TEXTS, "key11", ""));
+            box.query(later -> assertFalse(later.contains(TEXTS, "key1")));
+            assertEquals(
+                    List.of("key2", "key1", "key0"),
+                    tx.scan(TEXTS).descending().keys().toList());
+        });
+    }
+
+    @Test
+    void interruptedImportContinues() throws Exception {
+        fill(40);
+        Path copy = checkpoint();
+        OptionalLong digest = database.stateDigest();
+        flipBit(copy.resolve("00000002.pairs"));
+        assertFails("wrong checksum", () -> database.verifyCheckpoint(copy));
+        assertFails("wrong checksum", () -> box.open(copy));
+        assertFalse(Files.exists(copy.resolve("00000001.pairs")));
+
+        flipBit(copy.resolve("00000002.pairs"));
+        database.close();
+        database = box.open(copy);
+        assertEquals(digest, database.stateDigest());
+        assertArrayEquals(new byte[] {42}, database.readRecord(0));
+        box.query(tx -> assertEquals(
+                40, tx.scan(TEXTS).values().filter(MEBIBYTE::equals).count()));
+    }
+
+    @Test
+    void checkpointWithoutOneOfItsFilesIsRefused() throws Exception {
+        fill(20);
+        for (String lost : List.of("00000001.pairs", "00000002.pairs")) {
+            Path copy = checkpoint();
+            database.verifyCheckpoint(copy);
+            Files.delete(copy.resolve(lost));
+            assertThrows(Exception.class, () -> database.verifyCheckpoint(copy));
+            assertFails("rows were lost", () -> box.open(copy));
+        }
+    }
+
+    @Test
+    void damagedBlockFailsScansAndTheVerification() throws Exception {
+        fill(7);
+        for (int i = 0; i < 2; i++) {
+            database.close();
+            for (Path table : Directories.files(home, it -> it.toString().endsWith(".sst"))) {
+                if (Files.size(home.resolve(table)) > MEBIBYTE.length()) {
+                    flipBit(home.resolve(table));
+                }
+            }
+            open();
+        }
+        assertFails(
+                "checksum mismatch", () -> box.query(tx -> tx.scan(TEXTS).keys().forEach(key -> {})));
+        assertFails(
+                "checksum mismatch",
+                () -> box.query(tx -> tx.scan(TEXTS).descending().keys().forEach(key -> {})));
+        assertFails("halted", () -> box.command(tx -> assertThrows(StoreException.class, () -> tx.get(TEXTS, "key3"))));
+        Path copy = checkpoint();
+        assertFails("checksum mismatch", () -> database.verifyCheckpoint(copy));
+    }
+
+    @Test
+    void databaseOfAnotherStateMachineIsRefused() throws Exception {
+        Path file =
+                Files.createFile(Files.createDirectory(home.resolve("other")).resolve("jobs.db"));
+        assertFails("jobs.db does not belong", () -> box.open(file.getParent()));
+        assertEquals(List.of(file), Folders.list(file.getParent()));
+    }
+
+    /** LevelDB begins a new log file when it gives up a write buffer. */
+    @Test
+    void writesOfOneReplicaFlushTheLargerBufferOfAnother() throws Exception {
+        Service<Calls> small = box.service.withWriteBufferBytes(12 << 20);
+        DurableStateMachine idle = small.onDisk().open(Files.createDirectory(home.resolve("idle")));
+        DurableStateMachine busy = small.onDisk().open(Files.createDirectory(home.resolve("busy")));
+        Callable<List<Path>> logs = () ->
+                Directories.files(home.resolve("idle"), it -> it.toString().endsWith(".log"));
+        List<Path> before = logs.call();
+        idle.commit(0, new byte[3 << 20]);
+        assertEquals(before, logs.call());
+        busy.commit(0, new byte[2 << 20]);
+        busy.close();
+        idle.close();
+        assertNotEquals(before, logs.call());
+    }
+}

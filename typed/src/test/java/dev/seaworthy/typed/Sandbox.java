@@ -1,0 +1,80 @@
+package dev.seaworthy.typed;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.function.Executable;
+
+/** A service whose calls run the code of a test. */
+final class Sandbox {
+    static final Table<String, String> TEXTS = Table.of("texts", String.class, String.class);
+    static final Table<Key, Long> NUMBERS = Table.of("numbers", Key.class, Long.class);
+    static final Topic<Long> EVENTS = Topic.of("events", Long.class);
+
+    record Key(long major, String minor) {
+        static final Comparator<Key> ORDER =
+                Comparator.comparingLong(Key::major).thenComparing(Key::minor);
+    }
+
+    interface Calls {
+        void run();
+
+        @Query
+        void read();
+
+        @Timer
+        void ring();
+    }
+
+    private final class Rules implements Calls {
+        private final Transaction tx;
+
+        Rules(Transaction tx) {
+            this.tx = tx;
+        }
+
+        @Override
+        public void run() {
+            code.accept(tx);
+        }
+
+        @Override
+        public void read() {
+            run();
+        }
+
+        @Override
+        public void ring() {
+            run();
+        }
+    }
+
+    final Service<Calls> service = Service.of(Calls.class, Rules::new, TEXTS, NUMBERS, EVENTS);
+    final Driver driver = new Driver(service.inMemory());
+    Consumer<Transaction> code;
+
+    DurableStateMachine open(Path directory) throws Exception {
+        driver.machine = service.onDisk().open(Files.createDirectories(directory));
+        return (DurableStateMachine) driver.machine;
+    }
+
+    void command(Consumer<Transaction> body) {
+        code = body;
+        driver.client(Calls.class).run();
+    }
+
+    void query(Consumer<Transaction> body) {
+        code = body;
+        driver.client(Calls.class).read();
+    }
+
+    static void assertFails(String part, Executable call) {
+        String message = assertThrows(Exception.class, call).getMessage();
+        assertTrue(message.contains(part), message);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.seaworthy.typed;
+
+import static dev.seaworthy.typed.Sandbox.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.seaworthy.client.StateMachineException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ServiceClientTest {
+    abstract static sealed class TillException extends Exception {
+        TillException(String message) {
+            super(message);
+        }
+    }
+
+    static final class ShortException extends TillException {
+        final long missing;
+
+        ShortException(long missing) {
+            super(missing + " are missing");
+            this.missing = missing;
+        }
+    }
+
+    static final class InvalidException extends TillException {
+        InvalidException(String what) {
+            super("'" + what + "' is invalid");
+        }
+    }
+
+    interface Till {
+        long add(long amount) throws TillException, ArithmeticException;
+
+        @Query
+        long total();
+    }
+
+    record Rules(Transaction tx) implements Till {
+        static final Table<Boolean, Long> TOTAL = Table.of("total", Boolean.class, Long.class);
+
+        @Override
+        public long add(long amount) throws TillException {
+            long total = tx.put(TOTAL, true, Math.addExact(total(), amount));
+            if (total < 0 || amount == 0) {
+                throw total < 0 ? new ShortException(-total) : new InvalidException("zero");
+            }
+            return total;
+        }
+
+        @Override
+        public long total() {
+            return tx.get(TOTAL, true).orElse(0L);
+        }
+    }
+
+    private final Service<Till> service = Service.of(Till.class, Rules::new);
+    private final Driver driver = new Driver(service.inMemory());
+    private final ServiceClient<Till> client = ServiceClient.of(Till.class, driver);
+    private final Till till = client.blocking();
+
+    @Test
+    void businessErrorKeepsItsTypeFieldAndMessage() throws Exception {
+        till.add(1);
+        assertEquals(4, assertThrows(ShortException.class, () -> till.add(-5)).missing);
+        assertEquals(
+                "'zero' is invalid",
+                assertThrows(InvalidException.class, () -> till.add(0)).getMessage());
+        assertThrows(ArithmeticException.class, () -> till.add(Long.MAX_VALUE));
+        assertInstanceOf(
+                ShortException.class,
+                client.callAsync(it -> it.add(-5)).handle((result, e) -> e).join());
+        assertEquals(1, client.callAsync(Till::total).join());
+    }
+
+    @Test
+    void functionMayOnlyNameOneCall() {
+        assertFails("thenApply", () -> client.callAsync(it -> 2 * it.total()).join());
+        assertFails("made 2", () -> client.runAsync(it -> it.add(it.total())).join());
+        assertEquals(List.of(), driver.commands);
+    }
+
+    @Test
+    void commandOfAnotherTermIsRefused() throws Exception {
+        ServiceException refused = assertThrows(
+                ServiceException.class, () -> client.inTerm(6).blocking().add(1));
+        assertEquals(StateMachineException.Kind.REFUSED, refused.kind());
+        assertEquals(1, client.inTerm(7).blocking().add(1));
+    }
+
+    @Test
+    void staleReplicaAnswersOnlyClientsThatHaveSeenNoMore() throws Exception {
+        driver.nearest = service.inMemory();
+        till.add(3);
+        assertEquals(3, client.nearest().blocking().total());
+
+        ServiceClient<Till> other = ServiceClient.of(Till.class, driver).nearest();
+        assertEquals(0, other.blocking().total());
+        other.advanceTo(client.position() + 1_000);
+        assertEquals(3, other.blocking().total());
+        assertEquals(client.position(), other.position());
+    }
+}
