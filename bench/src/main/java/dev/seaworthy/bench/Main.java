@@ -13,6 +13,7 @@ import dev.seaworthy.bench.node.StartBench;
 import dev.seaworthy.bench.node.StoreBench;
 import dev.seaworthy.bench.node.WatchBench;
 import dev.seaworthy.bench.storage.StorageBench;
+import dev.seaworthy.bench.typed.TypedBench;
 import java.io.IOException;
 import java.util.Arrays;
 import picocli.CommandLine;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Spec;
             StorageBench.class,
             StoreBench.class,
             DurableBench.class,
+            TypedBench.class,
             WatchBench.class
         })
 public final class Main implements Runnable {

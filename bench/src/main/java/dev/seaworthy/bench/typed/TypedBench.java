@@ -1,0 +1,109 @@
+package dev.seaworthy.bench.typed;
+
+import dev.seaworthy.bench.machine.MachineCpuTime;
+import dev.seaworthy.bench.machine.Spread;
+import dev.seaworthy.bench.machine.Turns;
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.service.RaftServerBuilder;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.typed.ServiceClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code typed}: what the typed layer costs. */
+@Command(
+        name = "typed",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Commands per second of a typed service and of the same one in bytes, in memory and on LevelDB."
+                + " Three members and their caller share this JVM.")
+public final class TypedBench implements Callable<Integer> {
+    private static final int ACCOUNTS = 100_000;
+    private static final int IN_FLIGHT = 256;
+
+    @Option(names = "--dir", paramLabel = "DIR", description = "Where to write; default: the current directory.")
+    private Path directory = Path.of("");
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For each service; default: 30.")
+    private int warmUpSeconds = 30;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Runs of three seconds for each service; default: 9.")
+    private int runs = 9;
+
+    private interface Deposits extends Function<String, CompletableFuture<?>> {}
+
+    @Override
+    public Integer call() throws Exception {
+        compare(
+                "in memory",
+                (id, it) -> it.stateMachine(Accounts.Rules.SERVICE.inMemory()),
+                (id, it) -> it.stateMachine(new ByteAccounts.InMemory()));
+        compare(
+                "on disk",
+                (id, it) -> it.durableStateMachine(Accounts.Rules.SERVICE.onDisk()),
+                (id, it) -> it.durableStateMachine(ByteAccounts.OnDisk::new));
+        return 0;
+    }
+
+    private void compare(
+            String store, BiConsumer<Long, RaftServerBuilder> typed, BiConsumer<Long, RaftServerBuilder> bytes)
+            throws Exception {
+        Path root = Files.createTempDirectory(directory.toAbsolutePath(), "typed-bench");
+        try (EmbeddedCluster one = EmbeddedCluster.start(root.resolve("typed"), 3, typed);
+                EmbeddedCluster other = EmbeddedCluster.start(root.resolve("bytes"), 3, bytes)) {
+            List<Supplier<Deposits>> services = List.of(
+                    () -> {
+                        ServiceClient<Accounts> client = ServiceClient.of(Accounts.class, leaderOf(one));
+                        return name -> client.callAsync(it -> it.deposit(name, 100));
+                    },
+                    () -> {
+                        RaftServer leader = leaderOf(other);
+                        return name -> leader.execute(ByteAccounts.command(name, 100));
+                    });
+            Turns.take(warmUpSeconds, services, it -> rateOf(it.get(), 1));
+            MachineCpuTime before = MachineCpuTime.now();
+            List<List<Double>> rates = Turns.take(runs, services, it -> rateOf(it.get(), 3));
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s: typed %,.0f, bytes %,.0f commands/s; ratio %s; CPU steal %.0f %%%n",
+                    store,
+                    Spread.of(rates.get(0), it -> it).median(),
+                    Spread.of(rates.get(1), it -> it).median(),
+                    Spread.ofRatios(rates.get(0), rates.get(1), it -> it),
+                    100 * MachineCpuTime.now().since(before).stolenShare());
+        } finally {
+            Directories.delete(root);
+        }
+    }
+
+    private static RaftServer leaderOf(EmbeddedCluster cluster) {
+        return cluster.server(Math.max(1, cluster.server(1).leaderId()));
+    }
+
+    private static double rateOf(Deposits deposits, int seconds) {
+        ArrayDeque<CompletableFuture<?>> pending = new ArrayDeque<>();
+        long begun = System.nanoTime();
+        long count = 0;
+        for (; System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(seconds); count++) {
+            pending.add(deposits.apply("account-" + ThreadLocalRandom.current().nextInt(ACCOUNTS)));
+            if (pending.size() == IN_FLIGHT) {
+                pending.remove().join();
+            }
+        }
+        pending.forEach(CompletableFuture::join);
+        return count * 1e9 / (System.nanoTime() - begun);
+    }
+}
