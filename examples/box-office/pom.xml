@@ -8,6 +8,8 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+        <!-- A short simulation ends before the second compiler has paid for itself. -->
+        <argLine>-XX:TieredStopAtLevel=1</argLine>
     </properties>
 
     <dependencyManagement>
@@ -30,7 +32,7 @@
         <!-- All that a program needs which is only a client. -->
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-client</artifactId>
+            <artifactId>seaworthy-typed</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -30,7 +30,7 @@
         <!-- All that a program needs which is only a client. -->
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-client</artifactId>
+            <artifactId>seaworthy-typed</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -18,6 +18,11 @@
             <version>0.4.0</version>
         </dependency>
         <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+            <version>0.4.0</version>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-web</artifactId>
         </dependency>

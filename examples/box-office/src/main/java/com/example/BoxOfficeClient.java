@@ -1,28 +1,29 @@
 package com.example;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.ServiceException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
-/** Reserves seats for a show, or asks how many are left. */
+/** Buys seats for a show, and prints how many are left. */
 public final class BoxOfficeClient {
-    public static void main(String[] args) throws InterruptedException {
-        if (args.length != 2 && args.length != 3) {
+    public static void main(String[] args) {
+        if (args.length != 2 && !(args.length == 3 && args[2].matches("\\d{1,9}"))) {
             System.err.println("usage: BoxOfficeClient HOST:PORT,... SHOW [SEATS]");
             System.exit(2);
         }
         ConnectOptions options = ConnectOptions.of(args[0].split(",")).withTimeout(Duration.ofSeconds(60));
         try (StateMachineClient client = new StateMachineClient(options)) {
-            CompletableFuture<byte[]> answer = args.length == 3
-                    ? client.execute((args[1] + " " + args[2]).getBytes(UTF_8))
-                    : client.query(args[1].getBytes(UTF_8));
-            System.out.println(new String(answer.get(), UTF_8));
-        } catch (ExecutionException e) {
-            System.err.println(e.getCause().getMessage());
+            BoxOffice office = ServiceClient.of(BoxOffice.class, client).blocking();
+            if (args.length == 3) {
+                BoxOffice.Ticket ticket = office.buy(args[1], Integer.parseInt(args[2]));
+                System.out.print("ticket " + ticket.id() + ", ");
+            }
+            System.out.println(office.freeSeats(args[1]) + " left");
+        } catch (BoxOffice.SoldOutException | RejectedException | ServiceException e) {
+            System.err.println(e.getMessage());
             System.exit(1);
         }
     }

@@ -1,11 +1,17 @@
 package com.example;
 
+import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.service.RaftServer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 
 /** A member within your own process. If it does nothing else, {@code seaworthy node --state-machine} is enough. */
 public final class BoxOfficeServer {
+    /** For tables on the heap, use {@code inMemory()} and the builder's {@code stateMachine} instead. */
+    static DurableStateMachine.Factory machine() {
+        return BoxOfficeRules.SERVICE.onDisk();
+    }
+
     public static void main(String[] args) throws Exception {
         if (args.length != 4) {
             System.err.println("usage: BoxOfficeServer ID DATA PEERS CLIENT-ADDRESS");
@@ -16,7 +22,7 @@ public final class BoxOfficeServer {
                 .directory(Path.of(args[1]))
                 .members(args[2])
                 .clientAddress(args[3])
-                .stateMachine(new BoxOffice())
+                .durableStateMachine(machine())
                 .start();
         PrometheusRegistry.defaultRegistry.register(server.metrics());
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));

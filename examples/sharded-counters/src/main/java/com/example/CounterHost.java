@@ -27,7 +27,7 @@ public final class CounterHost {
                 .directory(Path.of(args[1]))
                 .hosts(args[2])
                 .clientAddress(args[3])
-                .stateMachines(groupId -> new Counters());
+                .stateMachines(groupId -> Counters.Rules.SERVICE.inMemory());
         GroupServer server = (args.length == 5 ? builder.join() : builder).start();
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));
         System.err.println("halted: " + server.awaitHalt());

@@ -1,10 +1,9 @@
 package com.example;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.RemoteGroup;
+import dev.seaworthy.typed.ServiceClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,20 +37,16 @@ public final class ShardedCounters {
 
     /** Adds 1, exactly once if the future succeeds, and yields the new value. */
     public CompletableFuture<Long> increment(String key) {
-        return shardOf(key).execute(key.getBytes(UTF_8)).thenApply(ShardedCounters::number);
+        return ServiceClient.of(Counters.class, shardOf(key)).callAsync(shard -> shard.increment(key));
     }
 
     /** Reads linearizably. */
     public CompletableFuture<Long> get(String key) {
-        return shardOf(key).query(key.getBytes(UTF_8)).thenApply(ShardedCounters::number);
+        return ServiceClient.of(Counters.class, shardOf(key)).callAsync(shard -> shard.get(key));
     }
 
     RemoteGroup shardOf(String key) {
         return client.group(1 + Math.floorMod(key.hashCode(), SHARDS));
-    }
-
-    private static long number(byte[] answer) {
-        return Long.parseLong(new String(answer, UTF_8));
     }
 
     public static void main(String[] args) {

@@ -1,43 +1,30 @@
 package com.example;
 
-import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.engine.host.StateMachine;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
+import dev.seaworthy.typed.Query;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.Transaction;
 
-/** Counts its commands. Every answer is the count, as 64 bits. */
-final class Counter implements StateMachine {
-    private long count;
+/** The replicated service. */
+interface Counter {
+    /** Adds 1, and returns the new value. */
+    long increment();
 
-    @Override
-    public byte[] apply(long index, long timeNanos, byte[] command) {
-        count++;
-        return encoded();
-    }
+    @Query
+    long get();
 
-    @Override
-    public byte[] query(byte[] query) {
-        return encoded();
-    }
+    record Rules(Transaction tx) implements Counter {
+        static final Table<String, Long> VALUES = Table.of("values", String.class, Long.class);
+        static final Service<Counter> SERVICE = Service.of(Counter.class, Rules::new);
 
-    @Override
-    public SnapshotView snapshot() {
-        byte[] captured = encoded();
-        return out -> out.write(captured);
-    }
+        @Override
+        public long increment() {
+            return tx.put(VALUES, "count", get() + 1);
+        }
 
-    @Override
-    public void restore(InputStream in) throws IOException {
-        count = new DataInputStream(in).readLong();
-    }
-
-    private byte[] encoded() {
-        return ByteBuffer.allocate(Long.BYTES).putLong(count).array();
-    }
-
-    static long decode(byte[] answer) {
-        return ByteBuffer.wrap(answer).getLong();
+        @Override
+        public long get() {
+            return tx.get(VALUES, "count").orElse(0L);
+        }
     }
 }

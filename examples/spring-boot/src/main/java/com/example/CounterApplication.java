@@ -25,11 +25,11 @@ public class CounterApplication {
 
     @PostMapping("/counter")
     CompletableFuture<Long> increment() {
-        return member.server().execute(new byte[0]).thenApply(Counter::decode);
+        return member.counter().callAsync(Counter::increment);
     }
 
     @GetMapping("/counter")
     CompletableFuture<Long> read() {
-        return member.server().query(new byte[0]).thenApply(Counter::decode);
+        return member.counter().callAsync(Counter::get);
     }
 }

@@ -1,6 +1,7 @@
 package com.example;
 
 import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -35,6 +36,10 @@ final class RaftMember implements SmartLifecycle, HealthIndicator {
         return server;
     }
 
+    ServiceClient<Counter> counter() {
+        return ServiceClient.of(Counter.class, server);
+    }
+
     /** Lower than the web server's, so that requests in progress finish before the member stops. */
     @Override
     public int getPhase() {
@@ -48,7 +53,7 @@ final class RaftMember implements SmartLifecycle, HealthIndicator {
                     .nodeId(settings.nodeId())
                     .members(settings.members())
                     .directory(Path.of(settings.directory()))
-                    .stateMachine(new Counter())
+                    .stateMachine(Counter.Rules.SERVICE.inMemory())
                     .haltListener(halt -> AvailabilityChangeEvent.publish(events, halt, LivenessState.BROKEN))
                     .start();
         } catch (IOException e) {
@@ -74,7 +79,8 @@ final class RaftMember implements SmartLifecycle, HealthIndicator {
         if (running == null) {
             return Health.outOfService().build();
         }
-        return running.query(new byte[0])
+        return ServiceClient.of(Counter.class, running)
+                .callAsync(Counter::get)
                 .thenApply(count -> Health.up().withDetail("leader", running.leaderId()))
                 .orTimeout(2, TimeUnit.SECONDS)
                 .exceptionally(Health::down)

@@ -71,7 +71,9 @@ record SamplePackaging(Path project) {
     Launch asModule() throws IOException {
         Path sources = project.resolve("src/main/java");
         Path classes = Files.createDirectory(project.resolve("module"));
-        Files.writeString(sources.resolve("module-info.java"), "module sample { requires dev.seaworthy.service; }");
+        Files.writeString(
+                sources.resolve("module-info.java"),
+                "module sample { requires dev.seaworthy.service; requires dev.seaworthy.typed; opens com.example; }");
         List<String> arguments =
                 new ArrayList<>(List.of("-proc:none", "-p", withJars(classes), "-d", classes.toString()));
         try (Stream<Path> files = Files.walk(sources)) {

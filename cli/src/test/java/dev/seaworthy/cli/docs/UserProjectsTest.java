@@ -148,7 +148,7 @@ class UserProjectsTest {
         try {
             Process client = startSample(launch, "BoxOfficeClient", addresses.get(0), "hamlet", "2");
             String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertEquals("198 left", answer.strip(), Files.readString(home.resolve("sample.log")));
+            assertEquals("ticket 1, 198 left", answer.strip(), Files.readString(home.resolve("sample.log")));
             assertFalse(Files.readString(home.resolve("sample.log")).contains("epoll is unavailable"));
         } finally {
             server.destroyForcibly().waitFor();
