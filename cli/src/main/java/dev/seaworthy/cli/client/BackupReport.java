@@ -79,7 +79,9 @@ record BackupReport(CommandSpec spec) {
         if (stale) {
             found.put("stale", true);
             printError("warning: no quorum has confirmed this state of node " + backup.nodeId()
-                    + ", so acknowledged writes after revision " + state.revision() + " may be missing");
+                    + ", so acknowledged writes after "
+                    + (state.hasApplicationState() ? "entry " + backup.last().index() : "revision " + state.revision())
+                    + " may be missing");
         }
         if (json) {
             Json.print(out, found);

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.RetainedAnswers;
@@ -116,7 +117,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
 
     private ApplicationView requireSupported(ApplicationView next) {
         if (next.version() > supportedVersion) {
-            throw new IllegalArgumentException("the cluster runs version " + next.version()
+            throw new IncompatibleStateException("the cluster runs version " + next.version()
                     + " of the state machine, but this member's code supports only version " + supportedVersion
                     + ": upgrade this member");
         }

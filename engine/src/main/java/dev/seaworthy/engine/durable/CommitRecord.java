@@ -2,6 +2,7 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -41,7 +42,7 @@ record CommitRecord(int slot, long previousIndex, byte[] body) {
                     + " of the slot unchanged, or null. If it does, the database is damaged");
         }
         if (bytes[0] != VERSION) {
-            throw new IllegalStateException(
+            throw new IncompatibleStateException(
                     "the database has records of version " + bytes[0] + ", which a newer release has written");
         }
         return new CommitRecord(slot, in.getLong(1 + Integer.BYTES), Arrays.copyOfRange(bytes, HEADER_BYTES, end));

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.durable.DurableLimits;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
@@ -39,6 +40,10 @@ public final class SurvivingDatabase implements AutoCloseable {
         try {
             call(open);
         } catch (IOException e) {
+            if (e.getCause() instanceof IncompatibleStateException intact) {
+                throw new IOException(
+                        "nothing was changed, because the database needs other code: " + intact.getMessage(), intact);
+            }
             requireAccepted("the database cannot be opened, and its content would be LOST: " + e.getCause());
             files.delete(files.current());
             files.recover();
