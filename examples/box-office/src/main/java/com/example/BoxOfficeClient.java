@@ -4,7 +4,7 @@ import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.ServiceClient;
-import dev.seaworthy.typed.ServiceException;
+import dev.seaworthy.typed.CallFailedException;
 import java.time.Duration;
 
 /** Buys seats for a show, and prints how many are left. */
@@ -22,7 +22,7 @@ public final class BoxOfficeClient {
                 System.out.print("ticket " + ticket.id() + ", ");
             }
             System.out.println(office.freeSeats(args[1]) + " left");
-        } catch (BoxOffice.SoldOutException | RejectedException | ServiceException e) {
+        } catch (BoxOffice.SoldOutException | RejectedException | CallFailedException e) {
             System.err.println(e.getMessage());
             System.exit(1);
         }

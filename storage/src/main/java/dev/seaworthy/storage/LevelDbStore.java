@@ -343,6 +343,7 @@ public final class LevelDbStore implements OrderedStore {
             org.iq80.leveldb.WriteBatch closedBatch = db.createWriteBatch();
             closedBatch.close();
             LevelDbFirstUse.write(db, closedBatch, new WriteOptions());
+            guard.onNewLogFile();
         } catch (IOException | RuntimeException e) {
             throw writeFailure(new WriteBatch(), e);
         }

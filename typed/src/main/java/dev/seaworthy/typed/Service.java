@@ -20,11 +20,11 @@ import java.util.function.Function;
  * Bank bank = ServiceClient.of(Bank.class, server).blocking();
  * }</pre>
  *
- * <p>Every method of the interface is a command, unless it is a {@link Query} or a {@link Timer}. Arguments, results,
- * rows and events may be {@code boolean}, {@code int}, {@code long}, {@code double} and their wrappers, {@code String},
- * {@code byte[]}, {@code BigInteger}, {@code BigDecimal}, {@code UUID}, {@code Instant}, {@code Duration},
- * {@code LocalDate}, {@code LocalTime}, {@code LocalDateTime}, enums, records, sealed interfaces of records,
- * {@code Optional}, {@code List}, {@code Set} and {@code Map}. None may be null.
+ * <p>Every method of the interface is a command, unless it is a {@link Query} or an {@link OnTimer}. Arguments,
+ * results, rows and events may be {@code boolean}, {@code int}, {@code long}, {@code double} and their wrappers,
+ * {@code String}, {@code byte[]}, {@code BigInteger}, {@code BigDecimal}, {@code UUID}, {@code Instant},
+ * {@code Duration}, {@code LocalDate}, {@code LocalTime}, {@code LocalDateTime}, enums, records, sealed interfaces of
+ * records, {@code Optional}, {@code List}, {@code Set} and {@code Map}. None may be null.
  *
  * <p>A {@link RejectedException}, or an exception that the method declares, undoes the call and reaches the caller. Any
  * other exception of a command or timer halts every replica until the code is corrected.

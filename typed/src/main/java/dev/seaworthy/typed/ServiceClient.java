@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Calls a service through a {@link StateMachineHandle}: a server in this process, a remote cluster, or one group.
  *
  * <p>A command that returns was executed exactly once, and one that throws a business error had no effect. Queries are
- * linearizable. Every other outcome is a {@link ServiceException}. Calls that are pending together have no order.
+ * linearizable. Every other outcome is a {@link CallFailedException}. Calls that are pending together have no order.
  *
  * <p>Thread-safe. It holds no resources: timeouts, retries and connections are those of the handle.
  *

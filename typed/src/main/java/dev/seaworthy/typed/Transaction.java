@@ -41,7 +41,7 @@ public interface Transaction {
 
     /**
      * The leader's wall clock, to the millisecond. It never goes back, and a timer sees at least its delay pass, unless
-     * a leader's clock was more than ten minutes ahead.
+     * that clock falls back by more than ten minutes.
      */
     Instant now();
 
@@ -58,7 +58,7 @@ public interface Transaction {
     <T> T oneOf(Collection<T> choices);
 
     /**
-     * Calls a {@link Timer} method or a command after a delay, in a transaction of its own and in place of any timer
+     * Calls an {@link OnTimer} method or a command after a delay, in a transaction of its own and in place of any timer
      * with the same id.
      *
      * @param service the interface of this service

@@ -66,11 +66,11 @@ class DefinitionTest {
     @Test
     void annotationOnTheRulesAloneIsRefused() {
         record Annotated(Transaction tx) implements Runnable {
-            @Timer
+            @OnTimer
             @Override
             public void run() {}
         }
-        assertFails("Annotated.run has @Timer", () -> Service.of(Runnable.class, Annotated::new));
+        assertFails("Annotated.run has @OnTimer", () -> Service.of(Runnable.class, Annotated::new));
     }
 
     private static Declaration table(Class<?> key, Class<?> value) {

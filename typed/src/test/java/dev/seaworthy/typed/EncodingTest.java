@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -50,7 +51,18 @@ class EncodingTest {
             Set<Size> sizes,
             Map<Box<Long>, Tree> trees) {}
 
+    record Colliding(int value) {
+        @Override
+        public int hashCode() {
+            throw new AssertionError("a client can make hash tables take quadratic time");
+        }
+    }
+
     interface Echo {
+        default boolean has(Set<Colliding> all, Colliding one) {
+            return all.contains(one);
+        }
+
         default Everything all(Everything value) {
             return value;
         }
@@ -70,7 +82,7 @@ class EncodingTest {
 
     private static final Everything VALUE = new Everything(
             true,
-            2e23,
+            Double.parseDouble("2e23"),
             "é\"\n\37😀",
             new BigDecimal("1.50"),
             new UUID(1, 2),
@@ -145,6 +157,19 @@ class EncodingTest {
                 assertEquals('[', driver.execute(changed).join()[0]);
             }
         }
+    }
+
+    @Test
+    void setsOfRecordsAreNotHashed() {
+        assertEquals("[1,'+ok',true]", driver.send("['has',[[{'value':2},{'value':1}],{'value':1}]]"));
+        assertEquals("[2,'+ok',false]", driver.send("['has',[[{'value':2}],{'value':1}]]"));
+    }
+
+    /** These two bytes are an overlong form of the letter t. */
+    @Test
+    void invalidUtf8IsRefused() {
+        byte[] command = "[\"by\301\264es\",[\"\"]]".getBytes(StandardCharsets.ISO_8859_1);
+        assertTrue(new String(driver.execute(command).join(), UTF_8).contains("-refused"));
     }
 
     @Test

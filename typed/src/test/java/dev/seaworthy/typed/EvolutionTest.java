@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("SameNameButDifferent") // two versions of the same types
 class EvolutionTest {
     interface One {
         enum Plan {
@@ -112,6 +113,15 @@ class EvolutionTest {
                     client.save(person);
                     assertEquals(version, upgraded.commandVersion);
                 });
+    }
+
+    @Test
+    void commandStatesAtLeastTheMinimumVersion() {
+        @Version(value = 2, minimum = 2)
+        interface Strict extends Two {}
+        upgraded.clusterVersion = 2;
+        upgraded.client(Strict.class).save(new Two.Person(0, Two.Plan.FREE, ""));
+        assertEquals(2, upgraded.commandVersion);
     }
 
     @Test

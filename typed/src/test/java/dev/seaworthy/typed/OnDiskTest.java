@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
 import dev.seaworthy.typed.Sandbox.Calls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,5 +157,16 @@ class OnDiskTest {
         busy.close();
         idle.close();
         assertNotEquals(before, logs.call());
+    }
+
+    @Test
+    void checkpointFitsTheSpaceThatIsReservedForIt() throws Exception {
+        box.command(tx -> IntStream.range(0, 20_000).forEach(i -> tx.put(TEXTS, "p".repeat(100) + i, "")));
+        box.query(tx -> {});
+        database.close();
+        open();
+        long reserved = DiskSpace.bytesBelow(home.resolve("first"), LevelDbHardLinks::isRedundant);
+        long needed = DiskSpace.bytesBelow(checkpoint());
+        assertTrue(needed <= reserved && reserved < 3 * needed, needed + " of " + reserved);
     }
 }

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.function.Executable;
 /** A service whose calls run the code of a test. */
 final class Sandbox {
     static final Table<String, String> TEXTS = Table.of("texts", String.class, String.class);
-    static final Table<Key, Long> NUMBERS = Table.of("numbers", Key.class, Long.class);
+    static final Table<Pair, Long> NUMBERS = Table.of("numbers", Pair.class, Long.class);
     static final Topic<Long> EVENTS = Topic.of("events", Long.class);
 
-    record Key(long major, String minor) {
-        static final Comparator<Key> ORDER =
-                Comparator.comparingLong(Key::major).thenComparing(Key::minor);
+    record Pair(long major, String minor) {
+        static final Comparator<Pair> ORDER =
+                Comparator.comparingLong(Pair::major).thenComparing(Pair::minor);
     }
 
     interface Calls {
@@ -27,7 +27,7 @@ final class Sandbox {
         @Query
         void read();
 
-        @Timer
+        @OnTimer
         void ring();
     }
 

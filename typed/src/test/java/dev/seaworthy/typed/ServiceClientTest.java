@@ -68,7 +68,10 @@ class ServiceClientTest {
         assertEquals(
                 "'zero' is invalid",
                 assertThrows(InvalidException.class, () -> till.add(0)).getMessage());
-        assertThrows(ArithmeticException.class, () -> till.add(Long.MAX_VALUE));
+        assertEquals(
+                "ArithmeticException",
+                assertThrows(ArithmeticException.class, () -> till.add(Long.MAX_VALUE))
+                        .getMessage());
         assertInstanceOf(
                 ShortException.class,
                 client.callAsync(it -> it.add(-5)).handle((result, e) -> e).join());
@@ -84,8 +87,8 @@ class ServiceClientTest {
 
     @Test
     void commandOfAnotherTermIsRefused() throws Exception {
-        ServiceException refused = assertThrows(
-                ServiceException.class, () -> client.inTerm(6).blocking().add(1));
+        CallFailedException refused = assertThrows(
+                CallFailedException.class, () -> client.inTerm(6).blocking().add(1));
         assertEquals(StateMachineException.Kind.REFUSED, refused.kind());
         assertEquals(1, client.inTerm(7).blocking().add(1));
     }

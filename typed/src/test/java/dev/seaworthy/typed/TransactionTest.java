@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.typed.Sandbox.Calls;
-import dev.seaworthy.typed.Sandbox.Key;
+import dev.seaworthy.typed.Sandbox.Pair;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ class TransactionTest {
     void undeclaredExceptionHalts() {
         assertFails(
                 "halted: run threw java.util.NoSuchElementException",
-                () -> box.command(tx -> tx.get(TEXTS, "a").orElseThrow()));
+                () -> box.command(tx -> tx.remove(TEXTS, tx.get(TEXTS, "a").orElseThrow())));
     }
 
     @Test
@@ -88,6 +88,7 @@ class TransactionTest {
     void misuseIsNamed() {
         List<Transaction> kept = new ArrayList<>();
         box.command(kept::add);
+        assertTrue(box.driver.send("['ring',[]]").contains("unknown command ring"));
         assertFails("only during its call", () -> kept.get(0).get(TEXTS, "a"));
         assertFails("cannot use put", () -> box.query(tx -> tx.put(TEXTS, "a", "b")));
         assertFails("cannot use now", () -> box.query(Transaction::now));
@@ -96,7 +97,9 @@ class TransactionTest {
                 "the prefix major must be a Long",
                 () -> box.query(tx -> tx.scan(NUMBERS).prefix("a")));
         assertFails("other is not part", () -> box.query(tx -> tx.size(Table.of("other", Long.class, Long.class))));
-        assertFails("unknown command ring", () -> box.driver.client(Calls.class).ring());
+        assertFails(
+                "only timers can call ring",
+                () -> box.driver.client(Calls.class).ring());
     }
 
     @Test
@@ -107,7 +110,29 @@ class TransactionTest {
             box.driver.timeNanos += 10_000_000;
             box.command(tx -> seen.add(tx.now().toEpochMilli()));
         }
-        assertEquals(List.of(5_000_000L, 5_000_010L, 9_000_000L, 5_000_030L), seen);
+        assertEquals(List.of(5_000_000L, 5_000_000L, 9_000_000L, 5_000_030L), seen);
+    }
+
+    @Test
+    void timerWaitsForAClockThatIsBehind() throws Exception {
+        long due = box.driver.epochMillis;
+        box.command(TransactionTest::doEverything);
+        List<Long> seen = new ArrayList<>();
+        box.code = tx -> seen.add(tx.now().toEpochMilli());
+        box.driver.epochMillis = due - 60_000;
+        box.driver.fire("t");
+        assertEquals(List.of("schedule t", "publish 5", "schedule t"), box.driver.effects);
+        box.driver.epochMillis = due + 1;
+        box.driver.fire("t");
+        assertEquals(List.of(due + 1), seen);
+    }
+
+    @Test
+    void timerBeyondALimitHaltsNothing() throws Exception {
+        box.command(TransactionTest::doEverything);
+        box.code = tx -> tx.put(TEXTS, "x".repeat(9_000), "");
+        box.driver.fire("t");
+        box.query(tx -> assertFalse(tx.isScheduled("t")));
     }
 
     /** Old logs are applied again, so the generator can never change. */
@@ -138,12 +163,12 @@ class TransactionTest {
         DurableStateMachine database = onDisk.open(directory);
         for (Sandbox each : List.of(box, onDisk)) {
             Random random = new Random(1);
-            TreeMap<Key, Long> expected = new TreeMap<>(Key.ORDER);
+            TreeMap<Pair, Long> expected = new TreeMap<>(Pair.ORDER);
             for (int step = 0; step < 500; step++) {
                 each.command(tx -> {
-                    Key added = key(random);
+                    Pair added = key(random);
                     expected.put(added, tx.put(NUMBERS, added, random.nextLong()));
-                    Key removed = key(random);
+                    Pair removed = key(random);
                     assertEquals(expected.remove(removed) != null, tx.remove(NUMBERS, removed));
                     compare(expected, tx, key(random));
                 });
@@ -158,26 +183,26 @@ class TransactionTest {
         database.close();
     }
 
-    private static Key key(Random random) {
+    private static Pair key(Random random) {
         List<Long> numbers = List.of(Long.MIN_VALUE, -1L, 0L, 255L, Long.MAX_VALUE);
         List<String> texts = List.of("", "\0", "\0\0", "\1", "\2", "a", "a\0", "ab", "é", "😀", "😀".substring(1), "ｚ");
-        return new Key(numbers.get(random.nextInt(numbers.size())), texts.get(random.nextInt(texts.size())));
+        return new Pair(numbers.get(random.nextInt(numbers.size())), texts.get(random.nextInt(texts.size())));
     }
 
-    private static void compare(TreeMap<Key, Long> all, Transaction tx, Key key) {
+    private static void compare(TreeMap<Pair, Long> all, Transaction tx, Pair key) {
         assertEquals(all.size(), tx.size(NUMBERS));
         assertEquals(Optional.ofNullable(all.get(key)), tx.get(NUMBERS, key));
-        Scan<Key, Long> scan = tx.scan(NUMBERS);
+        Scan<Pair, Long> scan = tx.scan(NUMBERS);
         compare(all.tailMap(key, true), scan.from(key));
         compare(all.tailMap(key, false), scan.after(key));
         compare(all.headMap(key, true), scan.through(key));
         compare(
-                all.subMap(new Key(key.major(), ""), true, key, false),
+                all.subMap(new Pair(key.major(), ""), true, key, false),
                 scan.before(key).prefix(key.major()));
-        compare(new TreeMap<>(), scan.after(key).before(key));
+        compare(new TreeMap<>(Pair.ORDER), scan.after(key).before(key));
     }
 
-    private static void compare(NavigableMap<Key, Long> expected, Scan<Key, Long> scan) {
+    private static void compare(NavigableMap<Pair, Long> expected, Scan<Pair, Long> scan) {
         assertEquals(List.copyOf(expected.entrySet()), scan.entries().toList());
         assertEquals(
                 List.copyOf(expected.descendingKeySet()),

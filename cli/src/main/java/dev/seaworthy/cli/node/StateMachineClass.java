@@ -66,8 +66,8 @@ public final class StateMachineClass {
                 }
             }
         }
-        throw new BadInputException(
-                option
-                        + "the method must be static, take no parameters, and return a StateMachine or a DurableStateMachine.Factory, such as a service's inMemory() or onDisk()");
+        throw new BadInputException(option
+                + "the method must be static, take no parameters, and return a StateMachine or a"
+                + " DurableStateMachine.Factory, such as a service's inMemory() or onDisk()");
     }
 }

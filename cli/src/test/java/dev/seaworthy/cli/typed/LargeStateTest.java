@@ -25,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class LargeStateTest {
     private static final int HEAP_MEBIBYTES = 128;
+
+    /** Ten take four minutes. */
+    private static final int HEAPS = Integer.getInteger("seaworthy.heaps", 2);
+
     private static final int ROWS_PER_MEBIBYTE = 64;
 
     interface Blobs {
@@ -56,12 +60,13 @@ class LargeStateTest {
     }
 
     @Test
-    void stateOfTenHeapsIsRestartedTransferredAndRestored(@TempDir Path home) throws Exception {
+    void stateBeyondTheHeapIsRestartedTransferredAndRestored(@TempDir Path home) throws Exception {
         Path log = home.resolve("log");
         Process process = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-Xmx" + HEAP_MEBIBYTES + "m",
                         "-XX:+ExitOnOutOfMemoryError",
+                        "-Dseaworthy.heaps=" + HEAPS,
                         "-cp",
                         System.getProperty("java.class.path"),
                         getClass().getName(),
@@ -83,7 +88,7 @@ class LargeStateTest {
         try (EmbeddedCluster cluster = start(home.resolve("cluster"))) {
             ServiceClient<Blobs> client = ServiceClient.of(Blobs.class, cluster.server(1));
             Stream.generate(() -> client.runAsync(Blobs::addMebibyte))
-                    .limit(10 * HEAP_MEBIBYTES)
+                    .limit(HEAPS * HEAP_MEBIBYTES)
                     .toList()
                     .forEach(CompletableFuture::join);
             cluster.stop(1);
@@ -111,7 +116,7 @@ class LargeStateTest {
 
     private static void readAll(RaftServer server) {
         Blobs blobs = ServiceClient.of(Blobs.class, server).blocking();
-        for (long mebibyte = 0; mebibyte < 10 * HEAP_MEBIBYTES; mebibyte++) {
+        for (long mebibyte = 0; mebibyte < HEAPS * HEAP_MEBIBYTES; mebibyte++) {
             assertEquals(1 << 20, blobs.bytesFrom(mebibyte * ROWS_PER_MEBIBYTE, ROWS_PER_MEBIBYTE));
         }
     }

@@ -1,10 +1,10 @@
 package dev.seaworthy.cli.typed;
 
+import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Since;
 import dev.seaworthy.typed.Table;
-import dev.seaworthy.typed.Timer;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.Version;
 import java.time.Duration;
@@ -22,7 +22,7 @@ interface NewNotes {
     @Since(2)
     boolean delete(long id);
 
-    @Timer
+    @OnTimer
     void expire(long id);
 
     record Rules(Transaction tx) implements NewNotes {

@@ -1,9 +1,9 @@
 package dev.seaworthy.cli.typed;
 
+import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Table;
-import dev.seaworthy.typed.Timer;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
 import java.time.Duration;
@@ -21,7 +21,7 @@ interface Notes {
     @Query
     Optional<Note> read(long id);
 
-    @Timer
+    @OnTimer
     void expire(long id);
 
     record Rules(Transaction tx) implements Notes {

@@ -1,21 +1,25 @@
 package dev.seaworthy.cli.typed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
-import dev.seaworthy.typed.ServiceException;
 import dev.seaworthy.typed.Table;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -87,7 +92,7 @@ class ServiceClusterTest {
             cluster.stop(leader % 3 + 1);
             assertEquals(
                     StateMachineException.Kind.REFUSED,
-                    assertThrows(ServiceException.class, () -> fenced.write("salt", DAY))
+                    assertThrows(CallFailedException.class, () -> fenced.write("salt", DAY))
                             .kind());
         }
     }
@@ -103,7 +108,7 @@ class ServiceClusterTest {
                 assertEquals(Optional.empty(), notes.write("", DAY).expires());
                 assertEquals(
                         StateMachineException.Kind.REFUSED,
-                        assertThrows(ServiceException.class, () -> notes.delete(1))
+                        assertThrows(CallFailedException.class, () -> notes.delete(1))
                                 .kind());
                 cluster.stop(id);
                 cluster.restart(id);
@@ -152,5 +157,38 @@ class ServiceClusterTest {
                     .forEach(note -> assertTrue(
                             note.join().id() == 1 && note.join().expires().isPresent()));
         }
+    }
+
+    @Test
+    void wrongCodeIsNoDamageThatCouldBeAccepted() throws Exception {
+        services = id -> NewNotes.Rules.SERVICE;
+        Path data;
+        try (EmbeddedCluster cluster = start(true)) {
+            ServiceClient.of(NewNotes.class, cluster.server(1)).blocking().write("tea", DAY);
+            data = cluster.directory(cluster.server(1).leaderId());
+        }
+        Function<String, Shell.Outcome> save = method -> Shell.run(
+                "snapshot",
+                "save",
+                home.resolve("backup").toString(),
+                "--data",
+                data.toString(),
+                "--allow-stale",
+                "--accept-damaged-database",
+                "--state-machine",
+                getClass().getName() + "::" + method);
+        assertTrue(save.apply("start").err().contains("must be static"));
+        String refusal = save.apply("oldCode").err();
+        assertTrue(refusal.contains("nothing was changed") && refusal.contains("version 2"), refusal);
+        assertFalse(Files.exists(home.resolve("backup")));
+        assertTrue(save.apply("newCode").out().contains("and a state machine"));
+    }
+
+    static DurableStateMachine.Factory oldCode() {
+        return Notes.Rules.SERVICE.onDisk();
+    }
+
+    static DurableStateMachine.Factory newCode() {
+        return NewNotes.Rules.SERVICE.onDisk();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /** Free and used space, on any file system. Stateless. */
 public final class DiskSpace {
@@ -27,10 +28,16 @@ public final class DiskSpace {
 
     /** The size of a file, or of all files below a folder. One that is deleted meanwhile counts as empty. */
     public static long bytesBelow(Path path) {
+        return bytesBelow(path, file -> false);
+    }
+
+    /** The same without some of the files. */
+    public static long bytesBelow(Path path, Predicate<Path> omitted) {
         try {
             return Files.isDirectory(path)
                     ? Folders.list(path).stream()
-                            .mapToLong(DiskSpace::bytesBelow)
+                            .filter(omitted.negate())
+                            .mapToLong(it -> bytesBelow(it, omitted))
                             .sum()
                     : Files.size(path);
         } catch (IOException deleted) {

@@ -114,6 +114,11 @@ public final class LevelDbGuard {
         return compactsManually;
     }
 
+    /** The next flush can make that file obsolete however short it is, so the next check gives it its second name. */
+    public synchronized void onNewLogFile() {
+        due = true;
+    }
+
     synchronized void endManualCompaction() {
         compactsManually = false;
         // A write that is in progress may have gone to a log file without a second name.

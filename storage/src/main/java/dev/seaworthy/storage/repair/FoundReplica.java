@@ -102,7 +102,7 @@ final class FoundReplica {
                 || hasLiveEntries && snapshot.isEmpty();
         return databaseFolders.stream()
                 .max(Comparator.<Path, Boolean>comparing(it -> SetAside.is(it) != hasCaughtUp)
-                        .thenComparing(DiskSpace::bytesBelow))
+                        .thenComparingLong(DiskSpace::bytesBelow))
                 .map(it -> new StateDirectory(it).latest());
     }
 }

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.StateFolders;
+import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
@@ -142,7 +143,7 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public void reserveCopy(Path directory, boolean mayFillDisk) throws NoSpaceException {
-        long bytes = DiskSpace.bytesBelow(current());
+        long bytes = DiskSpace.bytesBelow(current(), LevelDbHardLinks::isRedundant);
         // The log and the database grow during the copy.
         reserve(
                 directory,

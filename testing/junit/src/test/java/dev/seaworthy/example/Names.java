@@ -1,7 +1,7 @@
 package dev.seaworthy.example;
 
+import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
-import dev.seaworthy.typed.Timer;
 import dev.seaworthy.typed.Topic;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +40,6 @@ public interface Names {
     @Query
     List<Inode> tree(String path) throws NotFoundException;
 
-    @Timer
+    @OnTimer
     void expire(long id);
 }

@@ -23,7 +23,7 @@ public class NamesTest {
             .calls((names, turn) -> names.tree(turn.oneOf(PATHS)))
             .invariant("no orphans", tx -> new NameRules(tx).subtree(0).count() == tx.size(NameRules.INODES));
 
-    @SimulationTest
+    @SimulationTest(seeds = 30)
     void namesSurvive(Trial trial) {
         trial.run(SIMULATION);
     }

@@ -4,16 +4,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A {@link List}, {@link Set} or {@link Map}, as an array. In a map, each key is followed by its value. Sets and maps
@@ -28,53 +24,63 @@ record CollectionCodec(Class<?> type, Codec elements, Codec values) implements C
     @Override
     public void write(Encoder out, Object collection) throws IOException {
         out.json().writeStartArray();
-        Collection<?> all = values == null ? (Collection<?>) collection : ((Map<?, ?>) collection).keySet();
-        if (type == List.class || elements.hasNaturalOrder()) {
-            for (Object element : type == List.class ? all : sorted(all)) {
+        if (type == List.class) {
+            for (Object element : (List<?>) collection) {
                 out.write(ELEMENT, elements, element);
-                writeValueOf(element, collection, out);
+            }
+        } else if (elements.hasNaturalOrder()) {
+            for (Map.Entry<Object, Object> entry :
+                    copy(collection, new TreeMap<>()).entrySet()) {
+                out.write(ELEMENT, elements, entry.getKey());
+                writeValue(out, entry);
             }
         } else {
-            TreeMap<byte[], Object> byJson = new TreeMap<>(Arrays::compareUnsigned);
-            all.forEach(element -> byJson.put(out.encode(part -> part.write(ELEMENT, elements, element)), element));
-            for (Map.Entry<byte[], Object> element : byJson.entrySet()) {
-                out.json().writeRawValue(new String(element.getKey(), StandardCharsets.UTF_8));
-                writeValueOf(element.getValue(), collection, out);
+            for (var entry : copy(collection, sortedByJson(() -> out)).byJson.entrySet()) {
+                out.json().writeRawValue(new String(entry.getKey(), StandardCharsets.UTF_8));
+                writeValue(out, entry.getValue());
             }
         }
         out.json().writeEndArray();
     }
 
-    /** A null is left for the encoder to report. */
-    private static Collection<?> sorted(Collection<?> all) {
-        return all.stream().anyMatch(Objects::isNull)
-                ? all
-                : all.stream().sorted().toList();
+    private <M extends Map<Object, Object>> M copy(Object setOrMap, M sorted) {
+        if (values == null) {
+            ((Set<?>) setOrMap).forEach(it -> sorted.put(Encoder.requirePresent(ELEMENT, it), true));
+        } else {
+            ((Map<?, ?>) setOrMap).forEach((key, value) -> sorted.put(Encoder.requirePresent(ELEMENT, key), value));
+        }
+        return sorted;
     }
 
-    private void writeValueOf(Object key, Object map, Encoder out) throws IOException {
+    private JsonSortedMap sortedByJson(Supplier<Encoder> encoders) {
+        return new JsonSortedMap(key -> encoders.get().encode(out -> out.write(ELEMENT, elements, key)));
+    }
+
+    private void writeValue(Encoder out, Map.Entry<Object, Object> entry) throws IOException {
         if (values != null) {
-            out.write(VALUE, values, ((Map<?, ?>) map).get(key));
+            out.write(VALUE, values, entry.getValue());
         }
     }
 
     @Override
     public Object read(Decoder in) throws IOException {
         in.expect(JsonToken.START_ARRAY, "an array");
-        if (values != null) {
-            Map<Object, Object> map = new LinkedHashMap<>();
+        if (type == List.class) {
+            List<Object> list = new ArrayList<>();
             while (!in.next().isAt(JsonToken.END_ARRAY)) {
-                map.put(in.read(ELEMENT, elements), in.next().read(VALUE, values));
+                list.add(in.read(ELEMENT, elements));
             }
-            return Collections.unmodifiableMap(map);
+            return Collections.unmodifiableList(list);
         }
-        List<Object> list = new ArrayList<>();
+        int version = in.version();
+        Map<Object, Object> map =
+                elements.hasNaturalOrder() ? new TreeMap<>() : sortedByJson(() -> new Encoder(version));
         while (!in.next().isAt(JsonToken.END_ARRAY)) {
-            list.add(in.read(ELEMENT, elements));
+            map.put(
+                    in.read(ELEMENT, elements),
+                    values == null ? true : in.next().read(VALUE, values));
         }
-        return type == List.class
-                ? Collections.unmodifiableList(list)
-                : Collections.unmodifiableSet(new LinkedHashSet<>(list));
+        return values == null ? Collections.unmodifiableSet(map.keySet()) : Collections.unmodifiableMap(map);
     }
 
     @Override

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 
 /** Reads one JSON document as a version of the service would. Not thread safe. */
 public final class Decoder {
@@ -13,7 +16,7 @@ public final class Decoder {
 
     /** Neither earlier documents nor an application's default limits may change what is accepted. */
     private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Encoder.BYTES_MAX)
                     .build())
@@ -37,7 +40,7 @@ public final class Decoder {
 
     /** @param name for errors */
     public static <T> T decode(String name, byte[] bytes, int version, Content<T> content) {
-        try (JsonParser json = JSON.createParser(bytes)) {
+        try (JsonParser json = parserOf(bytes)) {
             Decoder in = new Decoder(json, version).next();
             T value = content.readFrom(in);
             in.next().expect(null, "one JSON document");
@@ -47,6 +50,12 @@ public final class Decoder {
         } catch (IOException e) {
             throw new InvalidValueException("is not valid JSON, or has a number out of range").in(name);
         }
+    }
+
+    /** What Jackson makes of invalid UTF-8 depends on its version, and on the names that it has seen before. */
+    private static JsonParser parserOf(byte[] bytes) throws IOException {
+        CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+        return JSON.createParser(text.array(), 0, text.limit());
     }
 
     /** Reads the value at the current token. */

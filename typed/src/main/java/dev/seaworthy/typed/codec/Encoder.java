@@ -60,15 +60,20 @@ public final class Encoder {
         if (++depth > DEPTH_MAX) {
             throw new LimitExceededException("the nesting of a value", DEPTH_MAX, "levels");
         }
+        requirePresent(name, value);
         try {
-            if (value == null) {
-                throw new InvalidValueException("is null: use Optional for a value that may be absent");
-            }
             codec.write(this, value);
         } catch (InvalidValueException e) {
             throw e.in(name);
         }
         depth--;
+    }
+
+    static Object requirePresent(String name, Object value) {
+        if (value == null) {
+            throw new InvalidValueException("is null: use Optional for a value that may be absent").in(name);
+        }
+        return value;
     }
 
     public JsonGenerator json() {

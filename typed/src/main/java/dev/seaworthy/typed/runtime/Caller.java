@@ -4,7 +4,7 @@ import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
-import dev.seaworthy.typed.ServiceException;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
@@ -27,7 +27,7 @@ public record Caller(
             return send(call).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ServiceException(
+            throw new CallFailedException(
                     Kind.UNKNOWN,
                     "interrupted while waiting for " + call.method().name(),
                     e);
@@ -36,17 +36,16 @@ public record Caller(
         }
     }
 
-    /** The future fails only with a business error or a {@link ServiceException}. */
+    /** The future fails only with a business error or a {@link CallFailedException}. */
     public CompletableFuture<Object> send(Invocation call) {
         ServiceMethod method = call.method();
         boolean isQuery = method.kind() == ServiceMethod.Kind.QUERY;
         Request.Encoded request;
         try {
-            request = new Request(call, term, contract.version() == 1 ? 0 : contract.version())
-                    .encode(contract.version());
+            request = new Request(call, term, contract.version() == 1 ? 0 : contract.version()).encode(contract);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
-                    new ServiceException(Kind.REFUSED, method.name() + " was not sent: " + e.getMessage(), e));
+                    new CallFailedException(Kind.REFUSED, method.name() + " was not sent: " + e.getMessage(), e));
         }
         CompletableFuture<Object> outcome = new CompletableFuture<>();
         CompletableFuture<Reply> unused = (isQuery ? query(method, request.bytes()) : execute(method, request))
@@ -81,7 +80,7 @@ public record Caller(
         // The caller may have changed its arguments meanwhile.
         Invocation call = Request.decode(contract, method.kind(), first.bytes(), contract.version())
                 .invocation();
-        byte[] bytes = new Request(call, term, 0).encode(contract.version()).bytes();
+        byte[] bytes = new Request(call, term, 0).encode(contract).bytes();
         return decoded(
                 method,
                 handle.execute(bytes, contract.version())
@@ -110,13 +109,13 @@ public record Caller(
         return reply.thenApply(bytes -> Reply.decode(method, bytes));
     }
 
-    private static ServiceException translate(ServiceMethod method, Throwable failure) {
+    private static CallFailedException translate(ServiceMethod method, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof StateMachineException ofHandle) {
-            return new ServiceException(ofHandle.kind(), method.name() + ": " + ofHandle.getMessage(), ofHandle);
+            return new CallFailedException(ofHandle.kind(), method.name() + ": " + ofHandle.getMessage(), ofHandle);
         }
-        return new ServiceException(
+        return new CallFailedException(
                 Kind.UNKNOWN,
                 method.name() + " may have been executed, but "
                         + (cause instanceof InvalidValueException

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param methods by their names
  */
-public record Contract(Class<?> type, int version, Map<String, ServiceMethod> methods) {
+public record Contract(Class<?> type, int version, int minimumVersion, Map<String, ServiceMethod> methods) {
     private static final ClassValue<Contract> KNOWN = new ClassValue<>() {
         @Override
         protected Contract computeValue(Class<?> type) {
@@ -41,6 +41,12 @@ public record Contract(Class<?> type, int version, Map<String, ServiceMethod> me
         int version = type.isAnnotationPresent(Version.class)
                 ? type.getAnnotation(Version.class).value()
                 : 1;
+        int minimum = type.isAnnotationPresent(Version.class)
+                ? type.getAnnotation(Version.class).minimum()
+                : 1;
+        if (minimum < 1 || minimum > version) {
+            throw new IllegalArgumentException("@Version of " + type.getSimpleName() + " needs 1 <= minimum <= value");
+        }
         Map<String, ServiceMethod> methods = new TreeMap<>();
         for (Method method : type.getMethods()) {
             if (!Modifier.isStatic(method.getModifiers())
@@ -51,7 +57,7 @@ public record Contract(Class<?> type, int version, Map<String, ServiceMethod> me
         }
         // That checks the versions of all parts.
         methods.values().forEach(it -> it.describe(new Schema(version)));
-        return new Contract(type, version, Collections.unmodifiableMap(methods));
+        return new Contract(type, version, minimum, Collections.unmodifiableMap(methods));
     }
 
     /** Implements the interface. */

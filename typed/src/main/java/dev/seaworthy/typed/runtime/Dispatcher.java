@@ -7,13 +7,16 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /** Applies the commands and timers of one replica to its state. For one thread at a time, except {@link #query}. */
 final class Dispatcher {
-    /** A clock that is further behind is taken as the correction of a wrong one. */
+    /** Time stands still while the leader's clock is behind, unless by more than this. */
     private static final long CLOCK_SKEW_MILLIS_MAX = 600_000;
+
+    /** How far a timer may take the time ahead of the leader's clock. */
+    private static final long TIMER_LEAD_MILLIS_MAX = 1_000;
 
     final Definition definition;
     final SchemaGuard schemas;
@@ -52,62 +55,68 @@ final class Dispatcher {
         }
         long term = context.stamp().map(LeaderStamp::term).orElse(0L);
         if (isFirst && request.firstVersion() > state.version()) {
-            state = new State(state.rows(), 0, state.version(), state.clockOffsetMillis());
+            state = new State(state.rows(), 0, state.version(), state.epochMillis());
             return Reply.ofRefusal(0, Reply.TOO_EARLY, "the cluster still has version " + state.version());
         } else if (request.term() != Request.ANY_TERM && request.term() != term) {
             return refusal(state, "it requires term " + request.term() + ", but the leader has term " + term);
         }
-        try {
-            return execute(context, request.invocation(), new Digest());
-        } catch (LimitExceededException e) {
-            return refusal(state, e.getMessage());
-        }
+        return execute(context, request.invocation(), new Digest()).reply();
     }
 
-    /** A timer has no caller that could learn of a refusal, so one that exceeds a limit halts the replica. */
+    /** The engine fires timers by cluster time, but the rules expect the wall clock to have passed the delay, too. */
     void onTimer(CommandContext context, String timerId) {
         advance(context);
         byte[] key = TableFormat.TIMERS.encodeKey(timerId);
-        byte[] call = state.rows().get(key);
-        state = state.with(state.rows().with(key, call, null));
-        Request request = Request.decode(definition.contract, ServiceMethod.Kind.TIMER, call, state.version());
+        byte[] row = state.rows().get(key);
+        PendingTimer timer = PendingTimer.decode(row);
+        long earlyMillis =
+                context.stamp().map(it -> timer.dueMillis() - it.epochMillis()).orElse(0L);
+        if (earlyMillis > TIMER_LEAD_MILLIS_MAX && earlyMillis <= CLOCK_SKEW_MILLIS_MAX) {
+            context.schedule(timerId, Duration.ofMillis(earlyMillis));
+            return;
+        }
+        long now = earlyMillis > CLOCK_SKEW_MILLIS_MAX
+                ? state.epochMillis()
+                : Math.max(state.epochMillis(), timer.dueMillis());
+        state = new State(state.rows().with(key, row, null), state.position(), state.version(), now);
+        Invocation call = Request.decode(
+                        definition.contract, ServiceMethod.Kind.TIMER, timer.request(), state.version())
+                .invocation();
         // Timers share an entry, in which one of them can fire again and again.
-        execute(
-                context,
-                request.invocation(),
-                new Digest().add(key).add(state.rows().digest()));
+        String refusal = execute(
+                        context, call, new Digest().add(key).add(state.rows().digest()))
+                .refusal();
+        if (refusal != null) {
+            System.getLogger(Dispatcher.class.getName())
+                    .log(
+                            System.Logger.Level.ERROR,
+                            "the timer " + call.method().name() + " at entry " + context.index() + " had no effect: "
+                                    + refusal);
+        }
     }
 
     private void advance(CommandContext context) {
         String schema = context.stamp().map(LeaderStamp::schema).orElse("");
-        long offset = state.clockOffsetMillis();
-        long ofLeader = context.stamp()
-                .map(it -> it.epochMillis() - clusterMillis(context))
-                .orElse(offset);
+        long before = state.epochMillis();
+        long ofLeader = context.stamp().map(LeaderStamp::epochMillis).orElse(before);
         State next = new State(
                 schema.isEmpty() ? state.rows() : schemas.adopt(state, schema),
                 context.index(),
                 context.clusterVersion(),
-                offset - ofLeader > CLOCK_SKEW_MILLIS_MAX ? ofLeader : Math.max(offset, ofLeader));
+                before - ofLeader > CLOCK_SKEW_MILLIS_MAX ? ofLeader : Math.max(before, ofLeader));
         if (!schema.isEmpty() || state.position() == 0 || next.version() != state.version()) {
             schemas.check(next);
         }
         state = next;
     }
 
-    private static long clusterMillis(CommandContext context) {
-        return TimeUnit.NANOSECONDS.toMillis(context.timeNanos());
-    }
-
-    private byte[] execute(CommandContext context, Invocation invocation, Digest seed) {
-        long epochMillis = clusterMillis(context) + state.clockOffsetMillis();
-        seed.add(context.index()).add(context.timeNanos()).add(epochMillis);
-        Execution.Result result = run(new Execution(
-                definition, state, new OpenTransaction.Environment(epochMillis, StateDigest.of(seed)), invocation));
+    private Execution.Result execute(CommandContext context, Invocation invocation, Digest seed) {
+        seed.add(context.index()).add(context.timeNanos()).add(state.epochMillis());
+        Execution.Result result = run(new Execution(definition, state, StateDigest.of(seed), invocation));
         state = result.state();
         changedBytes += result.bytes();
         result.effects().forEach(it -> it.applyTo(context));
-        return result.reply();
+        return result;
     }
 
     byte[] query(State committed, byte[] query) {
@@ -118,12 +127,8 @@ final class Dispatcher {
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(committed, e.getMessage());
         }
-        try {
-            return run(new Execution(definition, committed, null, request.invocation()))
-                    .reply();
-        } catch (LimitExceededException e) {
-            return refusal(committed, e.getMessage());
-        }
+        return run(new Execution(definition, committed, null, request.invocation()))
+                .reply();
     }
 
     private Execution.Result run(Execution execution) {

@@ -9,6 +9,7 @@ import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,14 @@ import java.util.stream.Stream;
  * @param field null if it has none
  */
 record ErrorType(Class<?> type, Constructor<?> constructor, Field field, Codec codec) {
+    /** These lose their messages in compiled code, and replicas must give equal replies. */
+    private static final Set<Class<?>> OF_THE_JVM = Set.of(
+            NullPointerException.class,
+            ArithmeticException.class,
+            ArrayIndexOutOfBoundsException.class,
+            ArrayStoreException.class,
+            ClassCastException.class);
+
     /** A declared exception, after the subclasses that it permits. */
     static Stream<ErrorType> allOf(Class<?> type, String method) {
         Stream<ErrorType> permitted = type.isSealed()
@@ -58,6 +67,9 @@ record ErrorType(Class<?> type, Constructor<?> constructor, Field field, Codec c
     }
 
     Object contentOf(Exception error) {
+        if (OF_THE_JVM.contains(error.getClass())) {
+            return error.getClass().getSimpleName();
+        }
         return field == null
                 ? Objects.requireNonNullElse(error.getMessage(), "")
                 : Reflection.call(() -> field.get(error));

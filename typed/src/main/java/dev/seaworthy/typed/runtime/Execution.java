@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
@@ -9,36 +10,49 @@ import java.util.function.Function;
 /**
  * One call with all that it depends on. Running it changes nothing.
  *
- * @param environment null for a query
+ * @param seed of its random values; null for a query
  */
-public record Execution(
-        Definition definition, State state, OpenTransaction.Environment environment, Invocation invocation) {
-    /** @param bytes about the memory that the changes take */
-    public record Result(State state, byte[] reply, List<Effect> effects, long bytes) {}
-
+public record Execution(Definition definition, State state, StateDigest seed, Invocation invocation) {
     /**
-     * @throws LimitExceededException if the call has to be refused
-     * @throws RuntimeException if the rules or the database have failed
+     * @param bytes about the memory that the changes take
+     * @param refusal the limit that was exceeded; null if none was
      */
+    public record Result(State state, byte[] reply, List<Effect> effects, long bytes, String refusal) {}
+
+    /** @throws RuntimeException if the rules or the database have failed */
     public Result run(Function<Transaction, ?> rules) {
+        try {
+            return runWithinLimits(rules);
+        } catch (LimitExceededException e) {
+            return new Result(
+                    state,
+                    Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()),
+                    List.of(),
+                    0,
+                    e.getMessage());
+        }
+    }
+
+    private Result runWithinLimits(Function<Transaction, ?> rules) {
         ServiceMethod method = invocation.method();
         // The answers of queries are not compared, so they need not wait for the cluster's version.
-        int version = environment == null ? definition.contract.version() : state.version();
-        OpenTransaction transaction = new OpenTransaction(definition, state, environment);
+        int version = seed == null ? definition.contract.version() : state.version();
+        OpenTransaction transaction = new OpenTransaction(definition, state, seed);
         Object result;
         try {
             result = invocation.on(rules.apply(transaction));
         } catch (Exception thrown) {
             transaction.guard.close();
             ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));
-            return new Result(state, Reply.ofError(state.position(), version, error, thrown), List.of(), 0);
+            return new Result(state, Reply.ofError(state.position(), version, error, thrown), List.of(), 0, null);
         }
         transaction.guard.close();
         return new Result(
                 state.with(transaction.rows()),
                 Reply.ofResult(state.position(), version, method, result),
                 transaction.effects,
-                transaction.bytes());
+                transaction.bytes(),
+                null);
     }
 
     /** Reads a state as a query does. */

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -31,8 +30,10 @@ final class OpenTransaction implements Transaction {
     private final Definition definition;
     private final int version;
 
+    private final long epochMillis;
+
     /** Null in a query. */
-    private final Environment environment;
+    private final StateDigest seed;
 
     private Rows rows;
     private long bytes;
@@ -42,12 +43,10 @@ final class OpenTransaction implements Transaction {
     private byte[] lastKey;
     private byte[] lastValue;
 
-    /** What a command or timer gets in place of a clock and a source of randomness. */
-    record Environment(long epochMillis, StateDigest seed) {}
-
-    OpenTransaction(Definition definition, State state, Environment environment) {
+    OpenTransaction(Definition definition, State state, StateDigest seed) {
         this.definition = definition;
-        this.environment = environment;
+        this.seed = seed;
+        epochMillis = state.epochMillis();
         rows = state.rows();
         version = state.version();
     }
@@ -151,7 +150,7 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public Instant now() {
-        return inCommand("now", () -> Instant.ofEpochMilli(environment.epochMillis()));
+        return inCommand("now", () -> Instant.ofEpochMilli(epochMillis));
     }
 
     @Override
@@ -176,9 +175,7 @@ final class OpenTransaction implements Transaction {
 
     /** The JDK's generators do not promise the same numbers in every release. */
     private Digest draw() {
-        return inCommand(
-                "random numbers",
-                () -> new Digest(environment.seed().high(), environment.seed().low()).add(++draws));
+        return inCommand("random numbers", () -> new Digest(seed.high(), seed.low()).add(++draws));
     }
 
     @Override
@@ -190,10 +187,11 @@ final class OpenTransaction implements Transaction {
                 throw new IllegalArgumentException(
                         invocation.method().name() + " is no command or timer of this service");
             }
+            byte[] request = new Request(invocation).encode(version).bytes();
             write(
                     TableFormat.TIMERS.encodeKey(timerId),
-                    new Request(invocation).encode(version).bytes());
-            return effects.add(new Effect.Schedule(timerId, Objects.requireNonNull(delay, "delay")));
+                    PendingTimer.after(epochMillis, delay, request).encode());
+            return effects.add(new Effect.Schedule(timerId, delay));
         });
     }
 
@@ -229,7 +227,7 @@ final class OpenTransaction implements Transaction {
 
     private <T> T inCommand(String name, Supplier<T> operation) {
         return guard.run(
-                environment != null
+                seed != null
                         ? operation
                         : () -> {
                             throw new IllegalStateException("a query can only read the state, and cannot use " + name

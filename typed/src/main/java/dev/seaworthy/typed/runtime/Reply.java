@@ -2,8 +2,8 @@ package dev.seaworthy.typed.runtime;
 
 import com.fasterxml.jackson.core.JsonToken;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.RejectedException;
-import dev.seaworthy.typed.ServiceException;
 import dev.seaworthy.typed.codec.Codec;
 import dev.seaworthy.typed.codec.Codecs;
 import dev.seaworthy.typed.codec.Decoder;
@@ -17,7 +17,7 @@ import java.io.IOException;
  *
  * @param position that of the state which has answered
  * @param result null if there is none
- * @param failure a business error or a {@link ServiceException}; null if the call has succeeded
+ * @param failure a business error or a {@link CallFailedException}; null if the call has succeeded
  */
 public record Reply(long position, String status, Object result, Exception failure) {
     // No class can have these names.
@@ -79,7 +79,7 @@ public record Reply(long position, String status, Object result, Exception failu
         if (type != null) {
             return type.create(in.read(status, type.codec()));
         } else if (status.equals(REFUSED) || status.equals(TOO_EARLY)) {
-            return new ServiceException(
+            return new CallFailedException(
                     StateMachineException.Kind.REFUSED, method.name() + " was refused: " + in.text(), null);
         }
         // An error that a newer version has added.

@@ -26,7 +26,17 @@ public record Request(Invocation invocation, long term, int firstVersion) {
         this(invocation, ANY_TERM, 0);
     }
 
-    public Encoded encode(int version) {
+    /** As a client sends it. Throws {@link IllegalArgumentException} if it cannot. */
+    public Encoded encode(Contract contract) {
+        if (invocation.method().kind() == ServiceMethod.Kind.TIMER) {
+            throw new IllegalArgumentException(
+                    "only timers can call " + invocation.method().name());
+        }
+        Encoded encoded = encode(contract.version());
+        return new Encoded(encoded.bytes(), Math.max(encoded.version(), contract.minimumVersion()));
+    }
+
+    Encoded encode(int version) {
         Encoder encoder = new Encoder(version);
         try {
             return new Encoded(encoder.encode(this::writeTo), encoder.versionUsed());

@@ -1,9 +1,9 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Since;
-import dev.seaworthy.typed.Timer;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.Version;
 import dev.seaworthy.typed.codec.Reflection;
@@ -81,7 +81,7 @@ final class RulesInspector {
         }
         for (Method method : rules.getDeclaredMethods()) {
             ServiceMethod declared = contract.methods().get(method.getName());
-            for (var type : List.of(Query.class, Timer.class, Since.class)) {
+            for (var type : List.of(Query.class, OnTimer.class, Since.class)) {
                 if (declared != null
                         && method.isAnnotationPresent(type)
                         && !declared.method().isAnnotationPresent(type)) {

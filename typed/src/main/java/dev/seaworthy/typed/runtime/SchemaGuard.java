@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.machine.CommandHandler;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
@@ -37,18 +38,18 @@ final class SchemaGuard {
                 : state.rows().with(KEY, state.rows().get(KEY), TableFormat.SCHEMA.values.encode(offered, 1));
     }
 
-    /** @throws IllegalArgumentException if this code must not use the state */
+    /** @throws IncompatibleStateException if this code must not use the state */
     void check(State state) {
         String stored = storedIn(state).orElse("");
         if (stored.isEmpty() && state.position() > 0) {
-            throw new IllegalArgumentException(
+            throw new IncompatibleStateException(
                     "the log has the commands of a state machine that is no typed service: start that one, or use new directories");
         } else if (!stored.isEmpty()) {
             definition
                     .schema
                     .conflictWith(Schema.parse(stored), state.version())
                     .ifPresent(conflict -> {
-                        throw new IllegalArgumentException(
+                        throw new IncompatibleStateException(
                                 definition.contract.type().getSimpleName() + " is incompatible with the stored state: "
                                         + conflict);
                     });

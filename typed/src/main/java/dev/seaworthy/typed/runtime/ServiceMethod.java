@@ -1,8 +1,8 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.RejectedException;
-import dev.seaworthy.typed.Timer;
 import dev.seaworthy.typed.codec.Codec;
 import dev.seaworthy.typed.codec.Codecs;
 import dev.seaworthy.typed.codec.Reflection;
@@ -56,7 +56,7 @@ public record ServiceMethod(
                 });
         return new ServiceMethod(
                 Reflection.accessible(method),
-                method.isAnnotationPresent(Timer.class)
+                method.isAnnotationPresent(OnTimer.class)
                         ? Kind.TIMER
                         : method.isAnnotationPresent(Query.class) ? Kind.QUERY : Kind.COMMAND,
                 Reflection.since(method),

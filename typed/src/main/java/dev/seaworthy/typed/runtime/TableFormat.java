@@ -16,7 +16,7 @@ final class TableFormat<K, V> {
     static final TableFormat<String, Long> SIZES = own("#sizes", Long.class);
     static final TableFormat<String, Long> SEQUENCES = own("#sequences", Long.class);
 
-    /** Its values are requests. */
+    /** Each value is a {@link PendingTimer}. */
     static final TableFormat<String, String> TIMERS = own("#timers", String.class);
 
     final Table<K, V> table;

@@ -16,8 +16,9 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The format of snapshots and of the files of checkpoints: "SWT1", keys and values that each follow their length as 32
- * bits, a length of 0, and a CRC-32C of all that. Stateless.
+ * The format of snapshots and of the files of checkpoints: "SWT1", the pairs, 32 zero bits, and a CRC-32C of all that.
+ * A key omits what it shares with the one before, so a checkpoint is no larger than its database, for which space is
+ * reserved. Stateless.
  */
 final class PairStream {
     /** Above all other keys. */
@@ -38,10 +39,15 @@ final class PairStream {
                 new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(stream, checksum)));
         out.write(MAGIC);
         long bytes = 0;
+        byte[] previous = {};
         for (Map.Entry<byte[], byte[]> pair = pairs.next();
                 pair != null;
                 pair = bytes < bytesMax ? pairs.next() : null) {
-            Encodable.writeBytes(out, pair.getKey());
+            int shared = Arrays.mismatch(previous, pair.getKey());
+            previous = pair.getKey();
+            out.writeShort(shared);
+            out.writeShort(previous.length - shared);
+            out.write(previous, shared, previous.length - shared);
             Encodable.writeBytes(out, pair.getValue());
             bytes += (long) pair.getKey().length + pair.getValue().length;
         }
@@ -60,11 +66,18 @@ final class PairStream {
             throw new IOException(
                     "this is not the state of a typed service: start the state machine that has written it");
         }
-        for (byte[] key = Encodable.readBytes(in); key.length > 0; key = Encodable.readBytes(in)) {
+        for (byte[] key = readKey(in, new byte[0]); key.length > 0; key = readKey(in, key)) {
             pairs.accept(key, Encodable.readBytes(in));
         }
         if ((int) checksum.getValue() != in.readInt()) {
             throw new IOException("the state of the service has a wrong checksum");
         }
+    }
+
+    private static byte[] readKey(DataInputStream in, byte[] previous) throws IOException {
+        int shared = in.readUnsignedShort();
+        byte[] key = Arrays.copyOf(previous, shared + in.readUnsignedShort());
+        in.readFully(key, shared, key.length - shared);
+        return key;
     }
 }

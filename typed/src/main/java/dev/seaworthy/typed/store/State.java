@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.store;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.engine.session.SortedTree;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
@@ -16,9 +17,9 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * @param position the index of the last command or timer; 0 if there was none
  * @param version the cluster's version at that entry
- * @param clockOffsetMillis the wall clock minus the cluster time
+ * @param epochMillis the time that its rules got
  */
-public record State(Rows rows, long position, int version, long clockOffsetMillis) {
+public record State(Rows rows, long position, int version, long epochMillis) {
     public static final State EMPTY = new State(Rows.EMPTY, 0, 1, 0);
 
     static final byte[] HEADER_KEY = {0, 0};
@@ -26,12 +27,12 @@ public record State(Rows rows, long position, int version, long clockOffsetMilli
     private static final byte FORMAT = 1;
 
     public State with(Rows changed) {
-        return new State(changed, position, version, clockOffsetMillis);
+        return new State(changed, position, version, epochMillis);
     }
 
     public StateDigest digest() {
         return StateDigest.of(
-                new Digest().add(rows.digest()).add(position).add(version).add(clockOffsetMillis));
+                new Digest().add(rows.digest()).add(position).add(version).add(epochMillis));
     }
 
     byte[] header() {
@@ -40,14 +41,15 @@ public record State(Rows rows, long position, int version, long clockOffsetMilli
                 .putLong(rows.digest())
                 .putLong(position)
                 .putInt(version)
-                .putLong(clockOffsetMillis)
+                .putLong(epochMillis)
                 .array();
     }
 
     static State of(byte[] header, SortedTree<byte[], byte[]> changes, LevelDbSnapshot base) {
-        if (header == null || header[0] != FORMAT) {
-            throw new IllegalArgumentException(
-                    "the state of the service is damaged, or a newer release has written it");
+        if (header == null) {
+            throw new IllegalArgumentException("the state of the service has lost its header");
+        } else if (header[0] != FORMAT) {
+            throw new IncompatibleStateException("a newer release has written the state of the service: use that one");
         }
         ByteBuffer in = ByteBuffer.wrap(header).position(1);
         return new State(new Rows(changes, base, in.getLong()), in.getLong(), in.getInt(), in.getLong());

@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.store;
 
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
@@ -15,8 +16,8 @@ import java.util.List;
 
 /** The LevelDB database of one replica. For one thread at a time, except {@link #snapshot} and {@link #flush}. */
 public final class TableDatabase {
-    /** The log keeps the disk's reserve. */
-    public static final LevelDbOptions OPTIONS = new LevelDbOptions(8 << 20, 4 << 10, 0);
+    /** With these, writes need less free space than the log keeps in reserve. */
+    public static final LevelDbOptions OPTIONS = new LevelDbOptions(4 << 20, 4 << 10, 0);
 
     private static final String FOLDER = "tables";
     private static final int IMPORT_BATCH_BYTES = 1 << 20;
@@ -58,8 +59,9 @@ public final class TableDatabase {
         List<Path> checkpoint = Checkpoints.filesIn(folder.getParent());
         for (Path file : Folders.list(folder.getParent())) {
             if (!checkpoint.contains(file) && !file.endsWith(Layout.NATIVE)) {
-                throw new IOException(
-                        file + " does not belong to a typed service: start the state machine that has written it");
+                throw new IncompatibleStateException(
+                        file + " does not belong to a typed service: start the state machine that has written it,"
+                                + " or move the file away");
             }
         }
         try (LevelDbStore store = LevelDbStore.create(unfinished, OPTIONS)) {

@@ -1,8 +1,10 @@
 package dev.seaworthy.junit.typed;
 
+import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.ViolationException;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.runtime.Effect;
 import dev.seaworthy.typed.runtime.Execution;
@@ -41,7 +43,13 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
     public void accept(Execution execution, Execution.Result result) {
         ServiceMethod method = execution.invocation().method();
         Reply actual = Reply.decode(method, result.reply());
-        if (actual.failure() == null) {
+        if (actual.failure() instanceof CallFailedException refusal) {
+            if (method.kind() == ServiceMethod.Kind.TIMER) {
+                throw new ViolationException(
+                        MonitoredMachine.ANSWERS, "TIMER_REFUSED", "the timer " + refusal.getMessage(), null);
+            }
+            return;
+        } else if (actual.failure() == null) {
             onSuccess.accept(method.name());
         }
         if (specification != null) {
@@ -111,12 +119,14 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
         }
     }
 
+    /** The first sentence is the headline, so it has only the parts of long answers that differ. */
     private static ViolationException wrongAnswer(Execution execution, Reply actual, String expected, Throwable cause) {
-        return new ViolationException(
-                Specification.AS_SPECIFIED,
-                "WRONG_ANSWER",
-                CallFormatter.format(execution.invocation()) + " was answered with " + CallFormatter.format(actual)
-                        + ", but by the specification with " + expected,
-                cause);
+        String answer = CallFormatter.format(actual);
+        int differsAt = Arrays.mismatch(answer.toCharArray(), expected.toCharArray());
+        String story = CallFormatter.format(execution.invocation()) + " was answered with "
+                + CallFormatter.around(answer, differsAt) + ", but by the specification with "
+                + CallFormatter.around(expected, differsAt);
+        String whole = story.contains("…") ? ". In full: " + answer + " instead of " + expected : "";
+        return new ViolationException(Specification.AS_SPECIFIED, "WRONG_ANSWER", story + whole, cause);
     }
 }

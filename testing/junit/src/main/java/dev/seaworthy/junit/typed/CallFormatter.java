@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** Shows calls and answers as they read in Java. Stateless. */
 final class CallFormatter {
     private static final int LENGTH_MAX = 1_000;
+    private static final int EXCERPT_LENGTH = 56;
 
     private CallFormatter() {}
 
@@ -33,6 +34,12 @@ final class CallFormatter {
 
     static String abbreviate(String text) {
         return text.length() <= LENGTH_MAX ? text : text.substring(0, LENGTH_MAX) + "…";
+    }
+
+    static String around(String text, int position) {
+        int from = Math.max(0, position - EXCERPT_LENGTH / 2);
+        int to = Math.min(text.length(), from + EXCERPT_LENGTH);
+        return (from > 0 ? "…" : "") + text.substring(from, to) + (to < text.length() ? "…" : "");
     }
 
     /** The text is the same in every run, which that of arrays and hash tables is not. */

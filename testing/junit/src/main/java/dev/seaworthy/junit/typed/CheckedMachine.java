@@ -84,7 +84,10 @@ final class CheckedMachine implements InMemoryStateMachine, Digested {
                     MonitoredMachine.ANSWERS,
                     "THREW",
                     CallFormatter.format(e.invocation()) + " threw " + Stacks.describe(e.getCause())
-                            + ". If that is a business error, declare it in the interface, or throw RejectedException",
+                            + (e.getCause() instanceof UnsupportedOperationException
+                                    ? ". A collection that was read is unmodifiable: change a copy, and put that"
+                                    : ". If that is a business error, declare it in the interface,"
+                                            + " or throw RejectedException"),
                     e.getCause());
         }
     }

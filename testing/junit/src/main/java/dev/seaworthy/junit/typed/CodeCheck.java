@@ -15,10 +15,12 @@ import java.util.spi.ToolProvider;
  */
 final class CodeCheck {
     private static final Pattern METHOD = Pattern.compile("^  \\S.*?(?:lambda\\$)?(\\w+)(?:\\$\\d+)?(?:\\(| \\{)");
-    private static final Pattern FORBIDDEN = Pattern.compile(
-            "Method java/(?:\\w+/)+("
-                    + "\\w+\\.now(?!:\\(Ljava/time/Clock)|Clock\\.system\\w*|System\\.(?:currentTimeMillis|getenv|getProperty)|Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean"
-                    + "|Math\\.random|UUID\\.randomUUID|ThreadLocalRandom\\.current|(?:\\w*Random|Date)\\.\"<init>\"(?=:\\(\\))|ZoneId\\.systemDefault):");
+    private static final Pattern FORBIDDEN = Pattern.compile("Method java/(?:\\w+/)+("
+            + "\\w+\\.now(?!:\\(Ljava/time/Clock)|Clock\\.system\\w*"
+            + "|System\\.(?:currentTimeMillis|getenv|getProperty)"
+            + "|Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean"
+            + "|Math\\.random|UUID\\.randomUUID|ThreadLocalRandom\\.current"
+            + "|(?:\\w*Random|Date)\\.\"<init>\"(?=:\\(\\))|ZoneId\\.systemDefault):");
 
     private CodeCheck() {}
 
@@ -34,10 +36,10 @@ final class CodeCheck {
             if (call.find()
                     && !method.equals("main")
                     && (declared == null || declared.kind() != ServiceMethod.Kind.QUERY)) {
-                throw new IllegalStateException(
-                        rules.getSimpleName() + "." + method + " calls " + call.group(1)
-                                + ", so replicas can differ: use the time and the random values of the"
-                                + " transaction, and keep settings in a table. If no command depends on it, use withoutCodeCheck()");
+                throw new IllegalStateException(rules.getSimpleName() + "." + method + " calls " + call.group(1)
+                        + ", so replicas can differ: use the time and the random values of the"
+                        + " transaction, and keep settings in a table."
+                        + " If no command depends on it, use withoutCodeCheck()");
             }
         }
     }

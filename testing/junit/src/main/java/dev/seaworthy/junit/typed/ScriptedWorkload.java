@@ -112,10 +112,7 @@ record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scri
         }
 
         private Call encode(Invocation call) {
-            if (call.method().kind() == ServiceMethod.Kind.TIMER) {
-                throw new IllegalArgumentException(call.method().name() + " is a timer, which clients cannot call");
-            }
-            Request.Encoded request = new Request(call).encode(Contract.of(type).version());
+            Request.Encoded request = new Request(call).encode(Contract.of(type));
             return new Call(
                     call.method().kind() == ServiceMethod.Kind.COMMAND,
                     CallFormatter.format(call),
