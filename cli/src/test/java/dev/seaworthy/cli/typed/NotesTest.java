@@ -54,7 +54,7 @@ class NotesTest {
     @SimulationTest(seeds = 5)
     void groupsAreUpgraded(Trial trial) {
         trial.run(ServiceSimulation.of(NewNotes.Rules.SERVICE)
-                .calls((notes, turn) -> notes.write(turn.oneOf(List.of("", "tea")), Duration.ofSeconds(1)))
+                .calls((notes, turn) -> notes.write(turn.oneOf(List.of("", "tea")), Duration.ofMillis(300)))
                 .calls((notes, turn) -> notes.delete(turn.below(20)))
                 .upgradingFrom(Notes.Rules.SERVICE)
                 .inManyGroups());

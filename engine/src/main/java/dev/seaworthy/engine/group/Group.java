@@ -245,9 +245,10 @@ final class Group implements Transport {
         input().receive(frame.parts()[0]);
     }
 
-    /** Otherwise a slow link or a full disk would keep a leader awake. A quiet one answers probes and digests, too. */
+    /** Otherwise a slow link, a full disk or a rolling upgrade would keep a leader awake. A quiet one answers, too. */
     private static boolean wakesLeader(ByteBuffer frame) {
         return !FrameCodec.isAppendReply(frame)
+                && !ExtensionMessage.VERSION_REPLY.isTypeOf(frame)
                 && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame)
                 && !ExtensionMessage.LATENCY_PROBE.isTypeOf(frame)
                 && !ExtensionMessage.DIGEST_REPORT.isTypeOf(frame);
