@@ -6,7 +6,7 @@ open module dev.seaworthy.typed {
     requires dev.seaworthy.storage;
 
     exports dev.seaworthy.typed;
-    exports dev.seaworthy.typed.codec to dev.seaworthy.junit;
-    exports dev.seaworthy.typed.runtime to dev.seaworthy.junit;
-    exports dev.seaworthy.typed.store to dev.seaworthy.junit;
+    exports dev.seaworthy.typed.codec;
+    exports dev.seaworthy.typed.runtime;
+    exports dev.seaworthy.typed.store;
 }

@@ -105,7 +105,8 @@ class EncodingTest {
                         "['all',[{'at':'1970-01-01T00:00:00.001Z','day':null,'flag':true,"
                                 + "'id':'00000000-0000-0001-0000-000000000002','price':'1.50','ratio':2.0E23,"
                                 + "'sizes':['SMALL','LARGE'],'span':'PT1M','text':'é\\'\\n\\u001F\\uD83D\\uDE00',"
-                                + "'trees':[{'content':10},{'Fork':{'children':[]}},{'content':9},{'Leaf':{'value':1}}]}]]",
+                                + "'trees':[{'content':10},{'Fork':{'children':[]}},{'content':9},{'Leaf':{'value':1}}]}]]"
+                                + "",
                         "['bytes',['/wA=']]"),
                 driver.commands);
     }

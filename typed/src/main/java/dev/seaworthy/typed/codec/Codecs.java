@@ -67,7 +67,8 @@ public final class Codecs {
                 .orElseThrow(() -> unsupported(
                         where,
                         type,
-                        "use a record, an enum, a sealed interface without type parameters, one Optional, List, Set, Map, "
+                        "use a record, an enum, a sealed interface without"
+                                + " type parameters, one Optional, List, Set, Map, "
                                 + ScalarCodec.ALL.stream()
                                         .map(it -> it.type().getSimpleName())
                                         .collect(Collectors.joining(", "))));

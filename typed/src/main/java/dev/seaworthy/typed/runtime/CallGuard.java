@@ -15,8 +15,8 @@ final class CallGuard {
     <T> T run(Supplier<T> operation) {
         try {
             if (!Thread.currentThread().equals(owner)) {
-                throw new IllegalStateException(
-                        "a transaction is valid only during its call, on its thread: do not keep it, and use no parallel stream");
+                throw new IllegalStateException("a transaction is valid only during its call, on its thread:"
+                        + " do not keep it, and use no parallel stream");
             }
             return operation.get();
         } catch (RuntimeException | Error e) {

@@ -62,9 +62,9 @@ final class RulesInspector {
         boolean isEmpty =
                 value instanceof Collection<?> all && all.isEmpty() || value instanceof Map<?, ?> map && map.isEmpty();
         if (isVariable || isEmpty && !IS_IMMUTABLE.test(value.getClass().getName())) {
-            throw new IllegalArgumentException(
-                    name
-                            + " can hold state, which would not be replicated: use a Table or a local variable, or make it final and unmodifiable");
+            throw new IllegalArgumentException(name
+                    + " can hold state, which would not be replicated:"
+                    + " use a Table or a local variable, or make it final and unmodifiable");
         } else if (!Declaration.class.isAssignableFrom(field.getType())) {
             return Optional.empty();
         } else if (value == null) {

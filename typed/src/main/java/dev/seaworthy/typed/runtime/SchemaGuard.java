@@ -42,8 +42,8 @@ final class SchemaGuard {
     void check(State state) {
         String stored = storedIn(state).orElse("");
         if (stored.isEmpty() && state.position() > 0) {
-            throw new IncompatibleStateException(
-                    "the log has the commands of a state machine that is no typed service: start that one, or use new directories");
+            throw new IncompatibleStateException("the log has the commands of a state machine that is no typed service:"
+                    + " start that one, or use new directories");
         } else if (!stored.isEmpty()) {
             definition
                     .schema
