@@ -116,6 +116,15 @@ class EvolutionTest {
     }
 
     @Test
+    void onlyTheFirstCommandOfAClusterWaitsForTheNewestVersion() {
+        Two.Person ann = new Two.Person(0, Two.Plan.FREE, "ann");
+        client.save(ann);
+        assertEquals(2, upgraded.commandVersion);
+        client.save(ann);
+        assertEquals(1, upgraded.commandVersion);
+    }
+
+    @Test
     void commandStatesAtLeastTheMinimumVersion() {
         @Version(value = 2, minimum = 2)
         interface Strict extends Two {}

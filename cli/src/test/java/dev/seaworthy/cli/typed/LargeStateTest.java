@@ -27,7 +27,7 @@ class LargeStateTest {
     private static final int HEAP_MEBIBYTES = 128;
 
     /** Ten take four minutes. */
-    private static final int HEAPS = Integer.getInteger("seaworthy.heaps", 2);
+    private static final long HEAPS = Long.getLong("seaworthy.heaps", 2);
 
     private static final int ROWS_PER_MEBIBYTE = 64;
 
