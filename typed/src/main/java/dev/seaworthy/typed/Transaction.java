@@ -41,7 +41,7 @@ public interface Transaction {
 
     /**
      * The leader's wall clock, to the millisecond. It never goes back, and a timer sees at least its delay pass, unless
-     * that clock falls back by more than ten minutes.
+     * that clock falls back by more than a minute.
      */
     Instant now();
 

@@ -114,17 +114,12 @@ class TransactionTest {
     }
 
     @Test
-    void timerWaitsForAClockThatIsBehind() throws Exception {
-        long due = box.driver.epochMillis;
-        box.command(TransactionTest::doEverything);
+    void timerSeesItsDelayPassOnAClockThatIsBehind() throws Exception {
+        box.command(tx -> tx.schedule("t", Duration.ofSeconds(5), Calls.class, Calls::ring));
         List<Long> seen = new ArrayList<>();
         box.code = tx -> seen.add(tx.now().toEpochMilli());
-        box.driver.epochMillis = due - 60_000;
         box.driver.fire("t");
-        assertEquals(List.of("schedule t", "publish 5", "schedule t"), box.driver.effects);
-        box.driver.epochMillis = due + 1;
-        box.driver.fire("t");
-        assertEquals(List.of(due + 1), seen);
+        assertEquals(List.of(box.driver.epochMillis + 5_000), seen);
     }
 
     @Test

@@ -7,16 +7,12 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
-import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /** Applies the commands and timers of one replica to its state. For one thread at a time, except {@link #query}. */
 final class Dispatcher {
     /** Time stands still while the leader's clock is behind, unless by more than this. */
-    private static final long CLOCK_SKEW_MILLIS_MAX = 600_000;
-
-    /** How far a timer may take the time ahead of the leader's clock. */
-    private static final long TIMER_LEAD_MILLIS_MAX = 1_000;
+    private static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
 
     final Definition definition;
     final SchemaGuard schemas;
@@ -69,15 +65,7 @@ final class Dispatcher {
         byte[] key = TableFormat.TIMERS.encodeKey(timerId);
         byte[] row = state.rows().get(key);
         PendingTimer timer = PendingTimer.decode(row);
-        long earlyMillis =
-                context.stamp().map(it -> timer.dueMillis() - it.epochMillis()).orElse(0L);
-        if (earlyMillis > TIMER_LEAD_MILLIS_MAX && earlyMillis <= CLOCK_SKEW_MILLIS_MAX) {
-            context.schedule(timerId, Duration.ofMillis(earlyMillis));
-            return;
-        }
-        long now = earlyMillis > CLOCK_SKEW_MILLIS_MAX
-                ? state.epochMillis()
-                : Math.max(state.epochMillis(), timer.dueMillis());
+        long now = timeFrom(Math.max(state.epochMillis(), timer.dueMillis()), context);
         state = new State(state.rows().with(key, row, null), state.position(), state.version(), now);
         Invocation call = Request.decode(
                         definition.contract, ServiceMethod.Kind.TIMER, timer.request(), state.version())
@@ -97,17 +85,20 @@ final class Dispatcher {
 
     private void advance(CommandContext context) {
         String schema = context.stamp().map(LeaderStamp::schema).orElse("");
-        long before = state.epochMillis();
-        long ofLeader = context.stamp().map(LeaderStamp::epochMillis).orElse(before);
         State next = new State(
                 schema.isEmpty() ? state.rows() : schemas.adopt(state, schema),
                 context.index(),
                 context.clusterVersion(),
-                before - ofLeader > CLOCK_SKEW_MILLIS_MAX ? ofLeader : Math.max(before, ofLeader));
+                timeFrom(state.epochMillis(), context));
         if (!schema.isEmpty() || state.position() == 0 || next.version() != state.version()) {
             schemas.check(next);
         }
         state = next;
+    }
+
+    private static long timeFrom(long earliestMillis, CommandContext context) {
+        long ofLeader = context.stamp().map(LeaderStamp::epochMillis).orElse(earliestMillis);
+        return earliestMillis - ofLeader > CLOCK_SKEW_MILLIS_MAX ? ofLeader : Math.max(earliestMillis, ofLeader);
     }
 
     private Execution.Result execute(CommandContext context, Invocation invocation, Digest seed) {
