@@ -188,12 +188,16 @@ final class DigestJudge {
                 : known.divergence().firstIndex();
     }
 
-    /** A difference from a member that is known to be wrong says nothing about this one. */
+    /**
+     * A difference from a member that was outvoted says nothing about this one, unless no majority is left without it.
+     */
     private boolean isDisputed(Sample sample, List<Sample> all, Kind kind) {
+        boolean majorityRemains = members.isQuorum(
+                it -> !findings.containsKey(it) || !findings.get(it).hasMajority());
         return all.stream()
                 .anyMatch(it -> it.isComparableTo(sample, kind)
                         && !it.value(kind).equals(sample.value(kind))
-                        && !hasFinding(it, Finding::hasMajority));
+                        && !(majorityRemains && hasFinding(it, Finding::hasMajority)));
     }
 
     private boolean hasFinding(Sample sample, Predicate<Finding> wanted) {

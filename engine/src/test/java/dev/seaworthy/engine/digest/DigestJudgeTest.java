@@ -48,6 +48,19 @@ class DigestJudgeTest {
         assertEquals(List.of(new Divergence(member(1), Kind.STATE, Verdict.HALTED, 1, 20)), findings());
     }
 
+    @Test
+    void soleVoterIsDisputedOnceTheLearnerThatItOutvotedVotes() {
+        policy = DivergencePolicy.REPORT;
+        members = Configuration.ofVoters(List.of(member(1))).withLearner(member(2));
+        states(10, 7, RIGHT);
+        assertEquals(List.of(Verdict.REPORTED), verdicts());
+
+        members = Configuration.ofVoters(List.of(member(1), member(2)));
+        states(20, 7, RIGHT);
+        now += 3;
+        assertEquals(List.of(Verdict.NO_MAJORITY, Verdict.REPORTED), verdicts());
+    }
+
     @ParameterizedTest
     @CsvSource({"REPORT, REPORTED", "HALT_ON_STATE, REPORTED", "HALT_ON_ANY, HALTED"})
     void resultsHaltOnlyAMemberThatOptsIn(DivergencePolicy chosen, Verdict verdict) {

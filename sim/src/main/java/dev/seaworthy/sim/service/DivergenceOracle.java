@@ -45,8 +45,8 @@ public final class DivergenceOracle {
     private final Set<Divergence> reported = new LinkedHashSet<>();
     private long restoredNanos;
 
-    /** The nodes that were a majority alone at a report. If one of them differs, the report names the other side. */
-    private final Set<Long> soleVoters = new LinkedHashSet<>();
+    /** Whether a voter that differs may have been a majority alone. */
+    private boolean hadSoleVoter;
 
     DivergenceOracle(World world, ServiceModel model) {
         this.world = world;
@@ -87,10 +87,8 @@ public final class DivergenceOracle {
 
     /** A replica has learned of a divergence. The first one to do so is the leader that has found it. */
     public void onReported(Divergence found, Configuration members) {
-        if (members.voters().size() == 1) {
-            soleVoters.add(members.voters().get(0).nodeId());
-        }
-        boolean blamesMember = found.verdict() != Divergence.Verdict.NO_MAJORITY && soleVoters.isEmpty();
+        hadSoleVoter |= members.voters().size() == 1;
+        boolean blamesMember = found.verdict() != Divergence.Verdict.NO_MAJORITY && !hadSoleVoter;
         boolean isTrue = diverged.stream()
                 .filter(it -> it.kind == found.kind() && it.index <= found.lastIndex())
                 .anyMatch(it -> !blamesMember || it.node == found.member().nodeId() && it.index >= found.firstIndex());
@@ -156,17 +154,14 @@ public final class DivergenceOracle {
         Optional<Divergence> own = replica.condition().divergences().stream()
                 .filter(it -> it.member().nodeId() == source.node)
                 .findAny();
-        boolean namesOtherSide = soleVoters.contains((long) source.node)
-                && !replica.condition().divergences().isEmpty();
-        if (own.isEmpty() && !namesOtherSide) {
+        if (own.isEmpty()) {
             report(
                     "UNREPORTED",
                     Sentence.node(source.node),
                     " has differed since ",
                     Sentence.index(source.index),
                     " without a report");
-        } else if (own.isPresent()
-                && own.get().verdict() != Divergence.Verdict.NO_MAJORITY
+        } else if (own.get().verdict() != Divergence.Verdict.NO_MAJORITY
                 && source.policy.haltsOn(own.get().kind())
                 && own.get().lastIndex() >= source.index) {
             report("STILL_RUNS", Sentence.node(source.node), " differs from the majority, but does not halt");
