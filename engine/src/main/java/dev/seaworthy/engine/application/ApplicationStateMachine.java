@@ -10,6 +10,7 @@ import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotOutput;
@@ -257,9 +258,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
     private final class WithContext implements StateMachine, Digested {
         @Override
         public StateDigest digest() {
-            return inner instanceof Digested own
-                    ? own.digest()
-                    : StateDigest.of(new Digest().add(Encodable.toBytes(inner.snapshot()::writeTo)));
+            return DigestingOutput.digestOf(inner);
         }
 
         @Override

@@ -1,18 +1,39 @@
 package dev.seaworthy.engine.session;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 
 /**
- * Digests the bytes written to it, regardless of how they are split into writes. Buffers one block. Not thread safe.
+ * Digests the bytes written to it, regardless of how they are split into writes. Buffers one block. Not thread safe,
+ * and not part of the supported API.
  */
-final class DigestingOutput extends OutputStream {
+public final class DigestingOutput extends OutputStream {
     private static final int BLOCK_BYTES = 4096;
 
     private final Digest digest;
     private final byte[] block = new byte[BLOCK_BYTES];
     private int used;
+
+    /** The state machine's own digest if it is {@link Digested}; otherwise that of a snapshot. */
+    public static StateDigest digestOf(StateMachine machine) {
+        return machine instanceof Digested own ? own.digest() : digestOf(machine.snapshot());
+    }
+
+    /** The digest of what the view writes. */
+    public static StateDigest digestOf(SnapshotView view) {
+        DigestingOutput out = new DigestingOutput(new Digest());
+        try {
+            view.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return StateDigest.of(out.finish());
+    }
 
     /** Adds to {@code digest}. */
     DigestingOutput(Digest digest) {

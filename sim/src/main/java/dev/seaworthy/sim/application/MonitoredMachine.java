@@ -215,16 +215,8 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     /** Takes constant time if the state machine is {@link Digested}; otherwise digests a whole snapshot. */
     @Override
     public StateDigest digest() {
-        return digestOf(digested);
-    }
-
-    StateDigest digestOfSnapshot() {
-        return digestOf(null);
-    }
-
-    private StateDigest digestOf(Digested own) {
         try {
-            return own != null ? own.digest() : StateDigest.of(new Digest().add(bytesOf(capture())));
+            return digested != null ? digested.digest() : StateDigest.of(new Digest().add(bytesOf(capture())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (RuntimeException | Error e) {

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.StateDigest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,12 +21,12 @@ public final class RecordedMachine extends CallRecorder
     /**
      * @param machine gets the commands and timers; before an upgrade, it may be a plain state machine
      * @param monitored the same behind the checks of queries and snapshots
-     * @param comparesSnapshots whether its own digest is ignored, because an upgrade may change that
+     * @param upgrades whether the run has an upgrade, which may change the digest
      */
-    public RecordedMachine(StateMachine machine, MonitoredMachine monitored, boolean comparesSnapshots) {
+    public RecordedMachine(StateMachine machine, MonitoredMachine monitored, boolean upgrades) {
         super(machine instanceof InMemoryStateMachine handler ? handler : new WithoutContext(monitored));
         this.monitored = monitored;
-        this.comparesSnapshots = comparesSnapshots;
+        comparesSnapshots = upgrades || !(machine instanceof CompleteDigest);
     }
 
     @Override
@@ -70,7 +71,7 @@ public final class RecordedMachine extends CallRecorder
 
     @Override
     public StateDigest digest() {
-        return comparesSnapshots ? monitored.digestOfSnapshot() : monitored.digest();
+        return comparesSnapshots ? DigestingOutput.digestOf(monitored.snapshot()) : monitored.digest();
     }
 
     /** The oracles find a difference at once, and explain it better than the replicas would. */

@@ -29,7 +29,7 @@ public final class ReferenceMachine implements RemainingTimers.Reference {
         this.sink = sink;
         StateMachine machine = machines.get();
         monitored = new MonitoredMachine(machine, "the reference", sink);
-        recorded = new RecordedMachine(machine, monitored, /* comparesSnapshots= */ false);
+        recorded = new RecordedMachine(machine, monitored, /* upgrades= */ false);
         application = new ApplicationStateMachine(recorded, limits);
     }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InMemorySimulationTest {
-    static final class MemoryCredits extends Credits implements InMemoryStateMachine {
+    static class MemoryCredits extends Credits implements InMemoryStateMachine {
         private TreeMap<String, String> values = new TreeMap<>();
 
         MemoryCredits(Bug bug, int version, int noise) {
@@ -102,6 +104,28 @@ class InMemorySimulationTest {
                 Optional.empty(),
                 simulation.runs().run(simulation.scenario(2), (at, event) -> lines.add(String.valueOf(event.line()))));
         assertTrue(lines.stream().anyMatch(line -> line.contains("Forwarding")));
+    }
+
+    @Test
+    void digestOfTheUserDoesNotHideADifferenceOfStates() {
+        class WithEmptyDigest extends MemoryCredits implements Digested {
+            WithEmptyDigest(int instance) {
+                super(Bug.NONE, 2, 0);
+                put("never read", instance);
+            }
+
+            @Override
+            public StateDigest digest() {
+                return new StateDigest(0, 0);
+            }
+        }
+        AtomicInteger instances = new AtomicInteger();
+        Simulation simulation = Credits.checked(Simulation.of(() -> new WithEmptyDigest(instances.incrementAndGet())));
+
+        assertEquals(
+                "StateMachineSafety",
+                DurableSimulationTest.firstFailure(simulation.withoutScratchChecks())
+                        .property());
     }
 
     @Test

@@ -2,10 +2,11 @@ package dev.seaworthy.sim.oracle.conformance;
 
 import static dev.seaworthy.sim.event.Sentence.node;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaOptions;
-import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
+import dev.seaworthy.sim.oracle.ghost.ApplicationEntries;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.function.IntSupplier;
 
@@ -20,6 +21,7 @@ public final class SnapshotScheduleOracle {
     public static final int ENTRY_BYTES = 64;
 
     private final ReplicaOptions options;
+    private final boolean isInMemory;
     private final int node;
     private final IntSupplier requests;
     private final ViolationSink sink;
@@ -31,6 +33,12 @@ public final class SnapshotScheduleOracle {
     // The size of the last snapshot. If one is restored while another is saved, either may count as the last.
     private long snapshotBytesMin;
     private long snapshotBytesMax;
+
+    /** Each schema of a state in memory requests a snapshot, from which the next start checks it. */
+    private int schemas;
+
+    /** For how many runs that snapshot could have been taken; -1 if none is due. */
+    private int runsWithUnsavedSchema = -1;
 
     private int requestsUsed;
     private boolean saving;
@@ -45,6 +53,7 @@ public final class SnapshotScheduleOracle {
      */
     public SnapshotScheduleOracle(ReplicaOptions options, int node, IntSupplier requests, ViolationSink sink) {
         this.options = options;
+        isInMemory = !Capabilities.have(options.core().capabilities(), Capabilities.CHECKPOINTS);
         this.node = node;
         this.requests = requests;
         this.sink = sink;
@@ -54,10 +63,11 @@ public final class SnapshotScheduleOracle {
     public void applied(LogEntry entry) {
         entries++;
         entryBytes += ENTRY_BYTES + entry.payload().length;
-        if (entry.kind() == EntryKind.COMMAND
-                && EntryFormatter.ofApplication(entry).hasSchema()) {
-            // A schema requests a snapshot.
-            requestsUsed--;
+        if (isInMemory
+                && entry.kind() == EntryKind.COMMAND
+                && ApplicationEntries.decode(entry).hasSchema()) {
+            schemas++;
+            runsWithUnsavedSchema = 0;
         }
     }
 
@@ -67,18 +77,20 @@ public final class SnapshotScheduleOracle {
             forgetSize();
         }
         addSize(bytes);
+        runsWithUnsavedSchema = -1;
         entries = 0;
         entryBytes = 0;
     }
 
     /** The process has captured all that it has applied. */
     public void captured() {
-        if (!isDue(snapshotBytesMin) && ++requestsUsed > requests.getAsInt()) {
+        if (!isDue(snapshotBytesMin) && ++requestsUsed > requests.getAsInt() + schemas) {
             report("TOO_EARLY", " takes a snapshot after only ", snapshotBytesMin);
         }
         entries = 0;
         entryBytes = 0;
         forgetSize();
+        runsWithUnsavedSchema = -1;
         saving = true;
         capturing = true;
     }
@@ -97,7 +109,8 @@ public final class SnapshotScheduleOracle {
     /** The replica has run, and has not halted. */
     public void ran() {
         capturing = saving;
-        if (!saving && isDue(snapshotBytesMax)) {
+        // The request is made at the end of one run, and carried out in the next.
+        if (!saving && (isDue(snapshotBytesMax) || runsWithUnsavedSchema >= 0 && ++runsWithUnsavedSchema > 1)) {
             report("OVERDUE", " takes no snapshot after ", snapshotBytesMax);
         }
     }

@@ -1,13 +1,10 @@
 package dev.seaworthy.sim.oracle.ghost;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
-import dev.seaworthy.engine.application.CommandPrefix;
-import dev.seaworthy.engine.application.StampedCommand;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
-import dev.seaworthy.kv.members.CompositeStateMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -21,13 +18,6 @@ public final class EntryFormatter {
 
     private EntryFormatter() {}
 
-    /** A command without the prefix that it has behind a server core. */
-    public static StampedCommand ofApplication(LogEntry entry) {
-        CommandPrefix prefix = CompositeStateMachine.APPLICATION;
-        return StampedCommand.decode(
-                prefix.matches(entry.payload()) ? prefix.remove(entry.payload()) : entry.payload());
-    }
-
     /** The command that an entry carries to the state machine. */
     public static String command(LogEntry entry) {
         if (entry.kind() != EntryKind.COMMAND) {
@@ -35,7 +25,8 @@ public final class EntryFormatter {
         }
         try {
             SessionCommand command = SessionCommand.decode(
-                    ApplicationCommand.decode(ofApplication(entry).command()) instanceof ApplicationCommand.Submit it
+                    ApplicationCommand.decode(ApplicationEntries.decode(entry).command())
+                                    instanceof ApplicationCommand.Submit it
                             ? it.sessionCommand()
                             : entry.payload());
             if (command instanceof SessionCommand.Execute execute) {

@@ -5,8 +5,8 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.LeaderStamp;
-import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.CompleteDigest;
 import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.ViolationException;
 import dev.seaworthy.sim.event.Stacks;
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * A service whose calls are checked. A specification has no snapshots, so with one, a snapshot also has all commands
  * and timers, and a replica that restores it repeats them. Not thread safe.
  */
-final class CheckedMachine implements InMemoryStateMachine, Digested {
+final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
     private final Supplier<BiConsumer<Execution, Execution.Result>> checkers;
     private final boolean keepsHistory;
     private final ByteArrayOutputStream history = new ByteArrayOutputStream();
