@@ -17,8 +17,15 @@ public class CallRecorder implements CommandHandler {
     private final CommandHandler handler;
     private final TreeMap<Long, List<HandlerCall>> calls = new TreeMap<>();
 
+    private long schemaIndex;
+
     public CallRecorder(CommandHandler handler) {
         this.handler = handler;
+    }
+
+    /** The last entry with which the handler has got a schema; 0 for none. */
+    public final long schemaIndex() {
+        return schemaIndex;
     }
 
     /** Returns and forgets the calls for the entry at this index. */
@@ -43,6 +50,9 @@ public class CallRecorder implements CommandHandler {
     }
 
     private void add(Recording recording, String timerId, byte[] result) {
+        if (recording.stamp().filter(it -> !it.schema().isEmpty()).isPresent()) {
+            schemaIndex = recording.index();
+        }
         calls.computeIfAbsent(recording.index(), index -> new ArrayList<>())
                 .add(new HandlerCall(timerId, ByteBuffer.wrap(result), recording.timers(), recording.events()));
     }

@@ -177,7 +177,7 @@ final class TurnMonitor implements TurnObserver {
     }
 
     void onApplied(LogEntry entry) {
-        snapshotSchedule.applied(entry);
+        snapshotSchedule.applied(entry, owner.recorded);
     }
 
     void onSnapshotCaptured(long index) {

@@ -86,6 +86,11 @@ final class NodeApplication implements NodeHost {
         return monitored;
     }
 
+    /** Null if the state is on disk. */
+    RecordedMachine recorded() {
+        return recorded;
+    }
+
     HostedApplication hosted() {
         return hosted;
     }

@@ -394,7 +394,9 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         }
         reportSessions();
         if (snapshotSchedule != null) {
-            snapshotSchedule.applied(entry);
+            snapshotSchedule.applied(
+                    entry,
+                    node.application() == null ? null : node.application().recorded());
         }
         if (snapshotDemand != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());

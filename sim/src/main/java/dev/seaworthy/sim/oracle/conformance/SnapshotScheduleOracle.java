@@ -2,11 +2,9 @@ package dev.seaworthy.sim.oracle.conformance;
 
 import static dev.seaworthy.sim.event.Sentence.node;
 
-import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaOptions;
-import dev.seaworthy.sim.oracle.ghost.ApplicationEntries;
+import dev.seaworthy.sim.application.CallRecorder;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.function.IntSupplier;
 
@@ -21,7 +19,6 @@ public final class SnapshotScheduleOracle {
     public static final int ENTRY_BYTES = 64;
 
     private final ReplicaOptions options;
-    private final boolean isInMemory;
     private final int node;
     private final IntSupplier requests;
     private final ViolationSink sink;
@@ -53,19 +50,20 @@ public final class SnapshotScheduleOracle {
      */
     public SnapshotScheduleOracle(ReplicaOptions options, int node, IntSupplier requests, ViolationSink sink) {
         this.options = options;
-        isInMemory = !Capabilities.have(options.core().capabilities(), Capabilities.CHECKPOINTS);
         this.node = node;
         this.requests = requests;
         this.sink = sink;
     }
 
-    /** The process has applied an entry. */
-    public void applied(LogEntry entry) {
+    /**
+     * The process has applied an entry.
+     *
+     * @param inMemory null unless it runs a user's state machine in memory
+     */
+    public void applied(LogEntry entry, CallRecorder inMemory) {
         entries++;
         entryBytes += ENTRY_BYTES + entry.payload().length;
-        if (isInMemory
-                && entry.kind() == EntryKind.COMMAND
-                && ApplicationEntries.decode(entry).hasSchema()) {
+        if (inMemory != null && inMemory.schemaIndex() == entry.index()) {
             schemas++;
             runsWithUnsavedSchema = 0;
         }

@@ -1,10 +1,13 @@
 package dev.seaworthy.sim.oracle.ghost;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.application.StampedCommand;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -25,8 +28,7 @@ public final class EntryFormatter {
         }
         try {
             SessionCommand command = SessionCommand.decode(
-                    ApplicationCommand.decode(ApplicationEntries.decode(entry).command())
-                                    instanceof ApplicationCommand.Submit it
+                    ApplicationCommand.decode(withoutPrefix(entry).command()) instanceof ApplicationCommand.Submit it
                             ? it.sessionCommand()
                             : entry.payload());
             if (command instanceof SessionCommand.Execute execute) {
@@ -64,5 +66,12 @@ public final class EntryFormatter {
 
     private static String truncate(String words) {
         return words.length() <= CHARACTERS_MAX ? words : words.substring(0, CHARACTERS_MAX - 1) + "…";
+    }
+
+    /** A command without the prefix that it has behind a server core. */
+    private static StampedCommand withoutPrefix(LogEntry entry) {
+        CommandPrefix prefix = CompositeStateMachine.APPLICATION;
+        return StampedCommand.decode(
+                prefix.matches(entry.payload()) ? prefix.remove(entry.payload()) : entry.payload());
     }
 }
