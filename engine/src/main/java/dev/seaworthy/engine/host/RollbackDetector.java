@@ -125,6 +125,8 @@ final class RollbackDetector implements ReplicaExtension {
             observer.onRollback("it has acknowledged entry " + index + " to node " + from.nodeId() + " in incarnation "
                     + incarnation + ", but its log ends at entry "
                     + core.lastEntry().index() + " in incarnation " + own);
+            // The votes and replies that wait for the disk were decided without the lost data.
+            host.replica().parts().outbox().clear();
             core.onRollback(host.now(), incarnation);
         }
     }
