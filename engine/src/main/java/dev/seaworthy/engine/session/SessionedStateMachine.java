@@ -14,6 +14,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /**
@@ -206,7 +207,16 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         digest.add(limits.sessionsMax()).add(limits.outstandingMax());
         digest.add(limits.resultBytesMax()).add(limits.sessionTtlNanos());
         table.addTo(digest);
-        StateDigest innerDigest = DigestingOutput.digestOf(inner);
-        return StateDigest.of(digest.add(innerDigest.high()).add(innerDigest.low()));
+        if (inner instanceof Digested digested) {
+            StateDigest innerDigest = digested.digest();
+            return StateDigest.of(digest.add(innerDigest.high()).add(innerDigest.low()));
+        }
+        DigestingOutput walked = new DigestingOutput(digest);
+        try {
+            inner.snapshot().writeTo(walked);
+        } catch (IOException e) {
+            throw new UncheckedIOException("nothing here can fail", e);
+        }
+        return StateDigest.of(walked.finish());
     }
 }
