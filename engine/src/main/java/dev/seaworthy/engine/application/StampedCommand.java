@@ -28,10 +28,6 @@ public record StampedCommand(LeaderStamp stamp, byte[] command) {
                 Arrays.copyOfRange(bytes, HEADER_BYTES + length, bytes.length));
     }
 
-    public boolean hasSchema() {
-        return stamp != null && !stamp.schema().isEmpty();
-    }
-
     byte[] encode() {
         byte[] schema = stamp.schema().getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(HEADER_BYTES + schema.length + command.length)
