@@ -37,6 +37,7 @@ class DegradedDatabaseTest {
     Path home;
 
     private final AtomicLong damagedMember = new AtomicLong();
+    private final AtomicLong failingMember = new AtomicLong();
     private final AtomicLong hungMember = new AtomicLong();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
@@ -64,6 +65,9 @@ class DegradedDatabaseTest {
             CheckpointWriter writer = super.checkpoint(directory);
             return () -> {
                 writer.write();
+                if (member == failingMember.get()) {
+                    throw new IOException("the quota is exceeded");
+                }
                 try (RandomAccessFile sparse =
                         new RandomAccessFile(directory.resolve("sparse").toFile(), "rw")) {
                     sparse.setLength(
@@ -120,6 +124,17 @@ class DegradedDatabaseTest {
             assertEquals(30, read(cluster.restart(3)));
             assertNotEquals(damaged, cluster.server(3).leaderId());
             assertTrue(metric(cluster.server(damaged), "durable_failures") > 0);
+        }
+    }
+
+    @Test
+    void leaderWhoseCheckpointsKeepFailingHandsOver() throws Exception {
+        try (EmbeddedCluster cluster = cluster()) {
+            leaveThirdMemberBehind(cluster);
+            long failing = awaitLeader(cluster, failingMember);
+
+            assertEquals(30, read(cluster.restart(3)));
+            assertNotEquals(failing, cluster.server(3).leaderId());
         }
     }
 

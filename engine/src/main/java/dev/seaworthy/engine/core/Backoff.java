@@ -33,6 +33,7 @@ final class Backoff {
 
     private long retransmitNanos = Long.MAX_VALUE;
 
+    private long usualDeadlineNanos = Long.MAX_VALUE;
     private int readDoublings;
     private long readChangedNanos;
 
@@ -66,6 +67,16 @@ final class Backoff {
     /** The factor of election timeouts, and of the time for which a new leader waits for a quorum; at least 1. */
     long electionFactor() {
         return 1L << Math.max(0, termsWithoutCommit - FREE_TERMS);
+    }
+
+    void onTimeoutBegun(long nowNanos, long timeoutNanos, boolean isLeaderless) {
+        usualDeadlineNanos =
+                isLeaderless && electionFactor() > 1 ? nowNanos + timeoutNanos / electionFactor() : Long.MAX_VALUE;
+    }
+
+    /** When a doubled election timeout would end without its factor; {@link Long#MAX_VALUE} if it is not doubled. */
+    long usualDeadlineNanos() {
+        return usualDeadlineNanos;
     }
 
     void onVotesRequested(long nowNanos) {
@@ -113,6 +124,7 @@ final class Backoff {
                 .writeLong(termSinceNanos)
                 .writeLong(leaderSinceNanos)
                 .writeLong(retransmitNanos)
+                .writeLong(usualDeadlineNanos)
                 .writeLong(readDoublings)
                 .writeLong(readChangedNanos);
     }
@@ -123,6 +135,7 @@ final class Backoff {
         backoff.termSinceNanos = in.readLong();
         backoff.leaderSinceNanos = in.readLong();
         backoff.retransmitNanos = in.readLong();
+        backoff.usualDeadlineNanos = in.readLong();
         backoff.readDoublings = (int) in.readLong();
         backoff.readChangedNanos = in.readLong();
         return backoff;

@@ -127,6 +127,7 @@ public final class ClocklessCore {
     public byte[] encode() {
         state.randomState = 0;
         state.backoff = new Backoff(state.limits());
+        state.handovers = new HandoverBackoff(state.limits());
         state.durability.syncLatency.abandon();
         if (state.role instanceof Leader leader) {
             leader.commitLatency.abandon();

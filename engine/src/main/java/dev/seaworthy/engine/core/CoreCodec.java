@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /** Encodes a core's state in canonical form, which forks, digests and comparisons rely on, and decodes it. */
 final class CoreCodec {
-    private static final long VERSION = 5;
+    private static final long VERSION = 6;
 
     /** A flag beside the number of the disk's condition. */
     private static final long USES_HEADROOM = 1 << 5;
@@ -29,6 +29,8 @@ final class CoreCodec {
         state.durability.encode(out);
         state.askedReads.encode(out);
         state.backoff.encode(out);
+        state.handovers.encode(out);
+        out.writeLong(state.machineFitness.code());
         out.writeLong(state.commitIndex).writeLong(state.electionDeadlineNanos).writeLong(state.promisedUntilNanos);
         out.writeLong(state.nowNanos).writeLong(state.randomState).writeBoolean(state.halted);
         out.writeBoolean(state.blocksElection);
@@ -62,6 +64,8 @@ final class CoreCodec {
         state.durability = Durability.decode(in);
         state.askedReads = ForwardedReads.decode(in);
         state.backoff = Backoff.decode(options.limits(), in);
+        state.handovers.decode(in);
+        state.machineFitness = Fitness.of(in.readLong());
         state.commitIndex = in.readLong();
         state.electionDeadlineNanos = in.readLong();
         state.promisedUntilNanos = in.readLong();

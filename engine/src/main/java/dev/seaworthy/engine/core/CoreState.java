@@ -41,6 +41,7 @@ final class CoreState {
     Durability durability;
     ForwardedReads askedReads;
     Backoff backoff;
+    HandoverBackoff handovers;
     long commitIndex;
     /** The durable snapshot that covers the compacted part of the log; null if there is none. */
     SnapshotMeta snapshot;
@@ -62,6 +63,9 @@ final class CoreState {
     /** The disk condition that the store reported last. */
     DiskCondition disk = DiskCondition.OK;
 
+    /** What the host reported last about the state machine. */
+    Fitness machineFitness = Fitness.FIT;
+
     boolean usesHeadroom;
 
     /** The followers that have reported a full disk to this leader. */
@@ -76,6 +80,7 @@ final class CoreState {
         this.configurations = configurations;
         this.durability = new Durability(log.lastIndex());
         this.backoff = new Backoff(options.limits());
+        this.handovers = new HandoverBackoff(options.limits());
         this.randomState = options.seed();
         this.askedReads = new ForwardedReads(nextRandom());
     }
@@ -219,11 +224,6 @@ final class CoreState {
             effects.retract();
             effects.add(new Effect.Halt(code, evidence));
         }
-    }
-
-    /** Draws a number between 0 (inclusive) and {@code count} (exclusive). */
-    int drawBelow(int count) {
-        return (int) Long.remainderUnsigned(nextRandom(), count);
     }
 
     private long nextRandom() {

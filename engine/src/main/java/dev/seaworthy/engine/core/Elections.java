@@ -5,27 +5,22 @@ import java.util.function.Consumer;
 
 /**
  * Elections: PreVote (thesis §9.6), RequestVote (§5.2, §5.4.1), leader stickiness (thesis §4.2.3), and the step-down of
- * a leader that has lost its quorum (thesis §6.2) or its disk. These rules depend on each other: PreVote keeps a
- * partitioned node from raising its term, stickiness keeps it from deposing a leader when it returns, and the
- * step-downs keep stickiness from protecting a leader that is of no use.
+ * a leader that has lost its quorum (thesis §6.2). These rules depend on each other: PreVote keeps a partitioned node
+ * from raising its term, stickiness keeps it from deposing a leader when it returns, and the step-down keeps stickiness
+ * from protecting a leader that is of no use.
  */
 final class Elections {
-    /** A disk counts as hung when it has been silent for this many times {@code diskStallNanos}. */
-    private static final int HUNG_STALLS = 4;
-
-    /** A disk that is known to be slow may take this many times as long as its last sync before it counts as hung. */
-    private static final int HUNG_SYNCS = 4;
 
     private final CoreState state;
     private final Transitions transitions;
     private final Replication replication;
-    private final Transfers transfers;
+    private final LeadershipPolicy policy;
 
-    Elections(CoreState state, Transitions transitions, Replication replication, Transfers transfers) {
+    Elections(CoreState state, Transitions transitions, Replication replication, LeadershipPolicy policy) {
         this.state = state;
         this.transitions = transitions;
         this.replication = replication;
-        this.transfers = transfers;
+        this.policy = policy;
     }
 
     /**
@@ -49,12 +44,8 @@ final class Elections {
     void onTimer() {
         if (state.role instanceof Leader leader) {
             state.backoff.onLeaderActive(state.nowNanos);
-            transfers.onTimer(leader);
-            if (state.isDiskStalled() && isDiskWorseThanOthers(leader)) {
-                stepDownWithStalledDisk(leader);
-            } else {
-                transfers.leaveFullDisk(leader);
-                transfers.leaveSlowDisk(leader);
+            policy.onTimer(leader);
+            if (state.role instanceof Leader) {
                 stepDownWithoutQuorum(leader);
             }
         } else if (state.nowNanos >= state.electionDeadlineNanos) {
@@ -62,6 +53,14 @@ final class Elections {
         }
         if (state.nowNanos >= state.backoff.retransmitNanos()) {
             retransmit();
+        }
+    }
+
+    /** A quorum answers quickly, and neither has a leader nor waits for a disk. So no election is under way. */
+    void onQuorumIdle() {
+        if (state.role.leader() == null && state.nowNanos >= state.backoff.usualDeadlineNanos()) {
+            state.probes.hit(ReplicaProbe.ELECTION_BACKOFF_SKIPPED);
+            campaign();
         }
     }
 
@@ -260,32 +259,6 @@ final class Elections {
             case LOST -> transitions.becomeFollower(null, Reason.ELECTION_LOST);
             case PENDING -> {}
         }
-    }
-
-    /**
-     * Whether a leader with a stalled disk should be replaced: another voter's disk has taken entries quickly that its
-     * own lacks. If all disks are slow, no other leader would do better. A hung disk can also keep the others from
-     * showing that theirs are fast, because old entries are read from it; hence the fixed bound.
-     */
-    private boolean isDiskWorseThanOthers(Leader leader) {
-        long hungNanos =
-                HUNG_STALLS * state.limits().diskStallNanos() + HUNG_SYNCS * state.durability.syncLatency.lastNanos();
-        for (Progress peer : leader.peers()) {
-            if (state.configuration().isVoter(peer.member())
-                    && peer.matchIndex() > state.durability.durableIndex()
-                    && !peer.wasSlowWithin(hungNanos, state.nowNanos, state.limits())) {
-                return true;
-            }
-        }
-        return state.durability.silenceNanos(state.nowNanos) > hungNanos;
-    }
-
-    /** A leader whose disk hangs can still commit through the other members' disks, but may never recover itself. */
-    private void stepDownWithStalledDisk(Leader leader) {
-        state.probes.hit(ReplicaProbe.LEADER_STEPS_DOWN_FOR_DISK);
-        transfers.handOver(leader);
-        transitions.becomeFollower(null, Reason.DISK_STALLED);
-        transitions.resetElectionDeadline();
     }
 
     private void stepDownWithoutQuorum(Leader leader) {

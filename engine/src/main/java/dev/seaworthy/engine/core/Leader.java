@@ -16,7 +16,7 @@ final class Leader implements Role {
     /** From the append of an entry to its commit. */
     final LatencySampler commitLatency = new LatencySampler();
 
-    /** See {@link Transfers#leaveSlowDisk}. */
+    /** See {@link LeadershipPolicy#leaveSlowDisk}. */
     long diskLagNanos;
 
     long heartbeatDeadlineNanos;

@@ -8,15 +8,13 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
  */
 final class Membership {
     private final CoreState state;
-    private final Transitions transitions;
     private final Replication replication;
-    private final Transfers transfers;
+    private final LeadershipPolicy policy;
 
-    Membership(CoreState state, Transitions transitions, Replication replication, Transfers transfers) {
+    Membership(CoreState state, Replication replication, LeadershipPolicy policy) {
         this.state = state;
-        this.transitions = transitions;
         this.replication = replication;
-        this.transfers = transfers;
+        this.policy = policy;
     }
 
     /** Appends the first step towards the target. The number of the admission is its index. */
@@ -46,9 +44,7 @@ final class Membership {
             // Thesis §4.2.2: a removed leader leads until the configuration without it is committed, and no longer.
             state.probes.hit(ReplicaProbe.LEADER_REMOVES_ITSELF);
             replication.sendCommit(leader);
-            transfers.handOver(leader);
-            transitions.becomeFollower(null, Reason.REMOVED);
-            transitions.resetElectionDeadline();
+            policy.stepDown(leader, Reason.REMOVED);
         }
     }
 

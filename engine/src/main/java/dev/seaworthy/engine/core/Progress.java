@@ -46,6 +46,8 @@ final class Progress {
     /** When the member was last seen in a catch-up round that took more than half of {@code diskStallNanos}. */
     private long slowNanos = Long.MIN_VALUE;
 
+    private Fitness fitness = Fitness.FIT;
+    private long fitnessExpiryNanos;
     private long commitIndexSent;
     private SnapshotMeta snapshot;
     private long snapshotOffset;
@@ -132,6 +134,21 @@ final class Progress {
     /** Whether the member knows that it has recovered, if it ever had to. Until then it refuses every vote. */
     private boolean hasRecovered() {
         return incarnation == 0 || incarnation > 0 && readSequence > recoveryReadSequence;
+    }
+
+    /** Whether the member is known to lack entries that its disk has lost. */
+    boolean isRecovering() {
+        return incarnation > 0 && recovered() != incarnation;
+    }
+
+    void onFitness(Fitness reported, long expiryNanos) {
+        fitness = reported;
+        fitnessExpiryNanos = expiryNanos;
+    }
+
+    /** What the member has reported recently. A fit one reports nothing. */
+    Fitness fitness(long nowNanos) {
+        return nowNanos < fitnessExpiryNanos ? fitness : Fitness.FIT;
     }
 
     /** Whether the member may become a voter: its rounds are short (thesis §4.2.1), or it is as fast as the quorum. */
@@ -385,7 +402,7 @@ final class Progress {
                 .writeBoolean(caughtUp)
                 .writeLong(commitIndexSent);
         commitLag.encode(out);
-        out.writeLong(slowNanos);
+        out.writeLong(slowNanos).writeLong(fitness.code()).writeLong(fitnessExpiryNanos);
         out.writeBoolean(snapshot != null);
         if (snapshot != null) {
             snapshot.encode(out);
@@ -414,6 +431,7 @@ final class Progress {
         progress.commitIndexSent = in.readLong();
         progress.commitLag = CommitLag.decode(in);
         progress.slowNanos = in.readLong();
+        progress.onFitness(Fitness.of(in.readLong()), in.readLong());
         if (in.readBoolean()) {
             progress.snapshot = SnapshotMeta.decode(in);
             progress.snapshotOffset = in.readLong();

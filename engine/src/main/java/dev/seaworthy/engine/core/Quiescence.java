@@ -39,6 +39,8 @@ final class Quiescence {
         if (state.commitIndex < lastIndex
                 || state.durability.durableIndex() < lastIndex
                 || state.disk != DiskCondition.OK
+                || state.machineFitness != Fitness.FIT
+                        && leader.peers().stream().anyMatch(it -> it.fitness(state.nowNanos) == Fitness.FIT)
                 || state.usesHeadroom
                 || leader.transfer() != null
                 || !leader.reads().isEmpty()) {

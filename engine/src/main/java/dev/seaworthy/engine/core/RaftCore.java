@@ -19,12 +19,12 @@ import java.util.function.ToLongFunction;
 public final class RaftCore {
     final CoreState state;
     private final Transitions transitions;
-    private final Elections elections;
+    final Elections elections;
     private final Replication replication;
     private final Commitment commitment;
     private final Membership membership;
     private final Snapshots snapshots;
-    private final Transfers transfers;
+    final LeadershipPolicy policy;
     private final Message.Handler currentTerm;
     private final Message.Handler earlierTerm;
 
@@ -37,11 +37,12 @@ public final class RaftCore {
         this.state = state;
         transitions = new Transitions(state);
         commitment = new Commitment(state);
-        transfers = new Transfers(state);
+        Transfers transfers = new Transfers(state);
+        policy = new LeadershipPolicy(state, transitions, transfers);
         snapshots = new Snapshots(state, transitions, commitment);
         replication = new Replication(state, transitions, commitment, snapshots, transfers);
-        elections = new Elections(state, transitions, replication, transfers);
-        membership = new Membership(state, transitions, replication, transfers);
+        elections = new Elections(state, transitions, replication, policy);
+        membership = new Membership(state, replication, policy);
         currentTerm = new CurrentTermHandler(elections, replication, commitment, snapshots);
         earlierTerm = new StaleTermHandler(state, elections, replication, snapshots);
     }
@@ -150,7 +151,7 @@ public final class RaftCore {
         if (refusesEvents(nowNanos)) {
             return new Admission(0, Reason.HALTED);
         }
-        Admission admission = transfers.begin(nodeId);
+        Admission admission = policy.onRequest(nodeId);
         finish();
         return admission;
     }
@@ -160,7 +161,7 @@ public final class RaftCore {
      */
     public void onSlowLeader(long nowNanos) {
         if (!refusesEvents(nowNanos)) {
-            transitions.leaveSlowLeader();
+            policy.onSlowLeader();
             finish();
         }
     }
@@ -249,7 +250,7 @@ public final class RaftCore {
         }
         state.disk = condition;
         if (state.role instanceof Leader leader) {
-            transfers.leaveFullDisk(leader);
+            policy.leaveUnlessFit(leader);
         }
         finish();
     }
@@ -261,7 +262,7 @@ public final class RaftCore {
      */
     public void onFullDisks(long nowNanos, boolean usesHeadroom, List<Member> followers) {
         if (!refusesEvents(nowNanos)) {
-            transfers.onFullDisks(usesHeadroom, followers);
+            policy.onFullDisks(usesHeadroom, followers);
             finish();
         }
     }
@@ -481,7 +482,7 @@ public final class RaftCore {
         digest.add(encode());
     }
 
-    private boolean refusesEvents(long nowNanos) {
+    boolean refusesEvents(long nowNanos) {
         if (nowNanos < state.nowNanos) {
             state.halt(HaltCode.CONTRACT_BROKEN, "time went back from " + state.nowNanos + " to " + nowNanos + " ns");
         }
@@ -490,7 +491,7 @@ public final class RaftCore {
     }
 
     /** Advances commitIndex if the event has made that possible, and checks the invariants. */
-    private void finish() {
+    void finish() {
         if (state.role instanceof Leader leader && commitment.advance(leader)) {
             membership.onCommit(leader);
         }

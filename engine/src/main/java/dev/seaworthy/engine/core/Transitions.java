@@ -128,7 +128,9 @@ final class Transitions {
     }
 
     void resetElectionDeadline() {
-        state.electionDeadlineNanos = state.nowNanos + state.drawElectionTimeoutNanos();
+        long timeoutNanos = state.drawElectionTimeoutNanos();
+        state.electionDeadlineNanos = state.nowNanos + timeoutNanos;
+        state.backoff.onTimeoutBegun(state.nowNanos, timeoutNanos, state.role.leader() == null);
     }
 
     /** Casts this replica's vote in the current term. */

@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.durable;
 
-import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RoleName;
@@ -23,6 +22,9 @@ final class CheckpointSender implements CheckpointListener {
 
     /** Further requests are dropped, and repeated by their members. */
     private static final int WAITING_BLOCKS_MAX = 32;
+
+    /** After so many failed checkpoints, another leader should try. */
+    private static final int FAILURES_MAX = 2;
 
     private static final byte[] NOTHING = {};
 
@@ -53,8 +55,11 @@ final class CheckpointSender implements CheckpointListener {
     private Manifest manifest;
 
     private boolean creating;
-    private long damagedUntilNanos = Long.MIN_VALUE;
+    private long failingUntilNanos = Long.MIN_VALUE;
     private long retryNanos;
+
+    /** How many checkpoints have failed since a member last installed one. */
+    private int failures;
 
     /** When the receivers were last checked, or the first one has asked; {@link Long#MAX_VALUE} without any. */
     private long checkedNanos = Long.MAX_VALUE;
@@ -80,9 +85,9 @@ final class CheckpointSender implements CheckpointListener {
                                 receiver.stalledChecks < stalledChecksMax && receiver.matchIndex < snapshotIndex);
     }
 
-    /** Whether a checkpoint has failed its verification recently. The cause may pass, so this expires. */
-    boolean isDamaged() {
-        return host.now() < damagedUntilNanos;
+    /** Whether a checkpoint was damaged, or several have failed, recently. The cause may pass, so this expires. */
+    boolean isFailing() {
+        return host.now() < failingUntilNanos;
     }
 
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
@@ -110,7 +115,7 @@ final class CheckpointSender implements CheckpointListener {
     @Override
     public void onComplete(Manifest complete, Path directory) {
         creating = false;
-        damagedUntilNanos = Long.MIN_VALUE;
+        failingUntilNanos = Long.MIN_VALUE;
         manifest = complete;
         receivers.keySet().forEach(member -> host.send(member, ExtensionMessage.MANIFEST_REPLY, complete));
     }
@@ -119,10 +124,9 @@ final class CheckpointSender implements CheckpointListener {
     public void onFailure(Throwable cause) {
         creating = false;
         retryNanos = host.now() + IDLE_CHECKS_MAX * host.core().quorumTimeoutNanos();
-        if (cause instanceof DamagedCheckpointException) {
-            damagedUntilNanos = host.now() + stalledChecksMax * host.core().quorumTimeoutNanos();
+        if (++failures >= FAILURES_MAX || cause instanceof DamagedCheckpointException) {
             // The receiver needs another leader. Halting instead could cost the quorum.
-            host.replica().transferLeadership(HardState.NOBODY, outcome -> {});
+            failingUntilNanos = host.now() + stalledChecksMax * host.core().quorumTimeoutNanos();
         }
     }
 
@@ -203,6 +207,7 @@ final class CheckpointSender implements CheckpointListener {
         } else if (++receiver.stalledChecks == stalledChecksMax) {
             host.probe(DurableProbe.RECEIVER_STALLED);
         }
+        failures = hasInstalled ? 0 : failures;
         boolean hasCaughtUp = hasInstalled && peer.caughtUp();
         return !hasCaughtUp && receiver.idleChecks < IDLE_CHECKS_MAX;
     }

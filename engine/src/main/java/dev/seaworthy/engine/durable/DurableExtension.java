@@ -91,8 +91,8 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
-    public boolean isDamaged() {
-        return sender.isDamaged();
+    public boolean cannotSendCheckpoints() {
+        return sender.isFailing();
     }
 
     @Override

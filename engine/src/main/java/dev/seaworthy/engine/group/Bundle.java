@@ -27,7 +27,7 @@ import java.util.List;
  * @param receiverBoot the newest boot of the receiver that the sender knows; 0 if none
  * @param sequence grows with each bundle of the sender's process
  * @param suspicions how often the sender has found the receiver's process silent
- * @param leaders how many groups the sender leads
+ * @param leaders how many groups the sender leads; {@link Integer#MAX_VALUE} while one of its databases hangs
  * @param acceptsLeaders false while the sender shuts down, or its disk is degraded
  */
 public record Bundle(

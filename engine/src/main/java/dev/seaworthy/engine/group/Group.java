@@ -6,6 +6,7 @@ import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Fitness;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
@@ -156,9 +157,9 @@ final class Group implements Transport {
         return liveness.isFollowedBy(peer);
     }
 
-    /** See {@link ReplicaControl#distrusts}. */
-    boolean distrusts(Member member) {
-        return control.distrusts(member, host.now);
+    /** Whether the leadership policy would hand over to this member. A host that shuts down counts as unfit. */
+    boolean acceptsSuccessor(Member member) {
+        return control.acceptsSuccessor(member, host.draining ? Fitness.UNFIT : Fitness.FIT, host.now);
     }
 
     /** Why it has halted, or what was wrong with its data; empty otherwise. */
@@ -249,6 +250,7 @@ final class Group implements Transport {
     private static boolean wakesLeader(ByteBuffer frame) {
         return !FrameCodec.isAppendReply(frame)
                 && !ExtensionMessage.VERSION_REPLY.isTypeOf(frame)
+                && !ExtensionMessage.FITNESS_REPORT.isTypeOf(frame)
                 && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame)
                 && !ExtensionMessage.LATENCY_PROBE.isTypeOf(frame)
                 && !ExtensionMessage.DIGEST_REPORT.isTypeOf(frame);
@@ -329,6 +331,7 @@ final class Group implements Transport {
         if (startup != null) {
             startup.update(core(), host.peers, host.now);
         }
+        host.setHung(groupId(), control.hasHungDatabase());
         boolean quiet = liveness.isQuiet();
         long cacheBytes = host.options.memoryPartBytes() / (host.cachingGroups + (caches ? 0 : 1));
         setCaches(control.trimLogCache(cacheBytes, core().role() == RoleName.LEADER && !quiet));
@@ -442,6 +445,7 @@ final class Group implements Transport {
             replica = null;
             noteLeader(0, leaderTerm);
             setCaches(false);
+            host.setHung(groupId(), false);
             control.halt(host.now, code, evidence);
             liveness.afterRun();
             control = null;

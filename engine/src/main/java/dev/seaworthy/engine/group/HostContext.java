@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.digest.DigestOptions;
+import java.util.TreeSet;
 
 /** The state that the parts of a host share. */
 final class HostContext {
@@ -31,6 +32,7 @@ final class HostContext {
     int cachingGroups;
 
     boolean draining;
+    private final TreeSet<Long> hungGroups = new TreeSet<>();
     private long seed;
 
     HostContext(Member self, long seed, HostOptions options, DigestOptions digests, HostPorts ports) {
@@ -49,6 +51,22 @@ final class HostContext {
     /** A seed for the core of a replica. */
     long nextSeed() {
         return Digest.mix(++seed);
+    }
+
+    void setHung(long groupId, boolean isHung) {
+        if (isHung) {
+            hungGroups.add(groupId);
+        } else {
+            hungGroups.remove(groupId);
+        }
+    }
+
+    /**
+     * While one database hangs, those of idle groups may hang unnoticed. So the host takes leaderships only from hosts
+     * that shut down.
+     */
+    int announcedLeaders() {
+        return hungGroups.isEmpty() ? leaders : Integer.MAX_VALUE;
     }
 
     boolean acceptsLeaders() {

@@ -3,8 +3,6 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.PeerStatus;
-import dev.seaworthy.engine.core.Status;
-import dev.seaworthy.engine.host.TransferOutcome;
 import java.util.TreeMap;
 
 /**
@@ -13,9 +11,6 @@ import java.util.TreeMap;
  */
 final class LeaderBalancer {
     private static final int TRANSFERS_PER_ROUND_MAX = 512;
-
-    /** A failed transfer has blocked a group's proposals, so it is not repeated for this many rounds. */
-    private static final int ROUNDS_AFTER_FAILURE = 30;
 
     private final HostContext host;
     private final GroupCatalog catalog;
@@ -50,7 +45,7 @@ final class LeaderBalancer {
         for (int i = host.groups.all().size(); i > 0 && left > 0 && !quotas.isEmpty(); i--) {
             Group group = host.groups.after(lastGroupId);
             lastGroupId = group.groupId();
-            long target = group.leads() && (host.draining || mayMove(group)) ? target(group, quotas, host.draining) : 0;
+            long target = group.leads() && (host.draining || mayMove(group)) ? target(group, quotas) : 0;
             if (target != 0) {
                 left--;
                 quotas.computeIfPresent(target, (id, quota) -> quota == 1 ? null : quota - 1);
@@ -94,16 +89,15 @@ final class LeaderBalancer {
     }
 
     /** The up-to-date voter whose host has the largest quota; 0 if there is none. */
-    private static long target(Group group, TreeMap<Long, Integer> quotas, boolean draining) {
-        Status status = group.core().status();
+    private static long target(Group group, TreeMap<Long, Integer> quotas) {
+
         long best = 0;
-        for (PeerStatus peer : status.peers()) {
+        for (PeerStatus peer : group.core().status().peers()) {
             long nodeId = peer.member().nodeId();
             // A restarted replica ignores the transfer until it knows its leader, and proposals wait meanwhile.
             if (peer.caughtUp()
                     && group.isFollowedBy(peer)
-                    && (draining || !group.distrusts(peer.member()))
-                    && status.configuration().voters().contains(peer.member())
+                    && group.acceptsSuccessor(peer.member())
                     && quotas.getOrDefault(nodeId, 0) > quotas.getOrDefault(best, 0)) {
                 best = nodeId;
             }
@@ -114,11 +108,6 @@ final class LeaderBalancer {
     private void transfer(Group group, long nodeId) {
         host.probe(HostProbe.LEADER_BALANCED);
         transfers++;
-        group.input().transferLeadership(nodeId, outcome -> {
-            transfers--;
-            if (outcome instanceof TransferOutcome.Failed) {
-                group.pinnedUntilNanos = host.now + ROUNDS_AFTER_FAILURE * limits.electionTimeoutMaxNanos();
-            }
-        });
+        group.input().transferLeadership(nodeId, outcome -> transfers--);
     }
 }

@@ -1,21 +1,15 @@
 package dev.seaworthy.engine.host;
 
-import dev.seaworthy.engine.core.HardState;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.Iterator;
-import java.util.List;
 
 /**
  * The part of a replica's run that uses the state machine: it loads snapshots, applies committed entries and answers
  * reads, within the run's budget. Not thread safe.
  */
 final class ApplyLoop {
-    /** A database counts as hung when a call has taken so many of the longest election timeouts. */
-    private static final int HUNG_TIMEOUTS = 5;
 
     private final ReplicaOptions options;
     private final StateMachine stateMachine;
@@ -29,14 +23,6 @@ final class ApplyLoop {
 
     /** Since when the next entry has waited for the external state; {@link Long#MAX_VALUE} if it does not. */
     private long preparingSinceNanos = Long.MAX_VALUE;
-
-    /** Since when this replica has led while it loads a snapshot; {@link Long#MAX_VALUE} if it does not. */
-    private long leadsUnloadedSinceNanos = Long.MAX_VALUE;
-
-    /** The earliest time for another transfer because of a hung database. */
-    private long nextTransferNanos = Long.MIN_VALUE;
-
-    private int transfers;
 
     ApplyLoop(ReplicaOptions options, Ports ports, RaftCore core, EffectRunner.Parts parts) {
         this.options = options;
@@ -60,46 +46,9 @@ final class ApplyLoop {
         }
     }
 
-    /**
-     * Begins a leadership transfer if this replica has led for an election timeout while loading a snapshot, because no
-     * write is answered on any member until the leader applies it. Returns whether it has begun one.
-     */
-    boolean transferIfLoading(long now) {
-        boolean leadsUnloaded = applier.isLoading() && core.role() == RoleName.LEADER;
-        leadsUnloadedSinceNanos = leadsUnloaded ? Math.min(leadsUnloadedSinceNanos, now) : Long.MAX_VALUE;
-        return leadsUnloaded
-                && now - leadsUnloadedSinceNanos >= options.core().limits().electionTimeoutMinNanos()
-                && core.onTransfer(now, HardState.NOBODY).isAccepted();
-    }
-
-    /**
-     * Begins a leadership transfer if this leader's database is hung. Its heartbeats would keep it the leader for good.
-     */
-    void transferIfHung(long now) {
-        if (now >= transferDeadlineNanos()) {
-            nextTransferNanos = now + timeoutNanos();
-            List<Member> voters = core.configuration().voters();
-            // In turn, because the database of the best-placed voter may be hung, too.
-            for (int i = 0; i < voters.size(); i++) {
-                if (core.onTransfer(
-                                now,
-                                voters.get(Math.floorMod(transfers++, voters.size()))
-                                        .nodeId())
-                        .isAccepted()) {
-                    return;
-                }
-            }
-        }
-    }
-
-    private long transferDeadlineNanos() {
-        return core.role() == RoleName.LEADER ? Math.max(nextTransferNanos, hungFromNanos()) : Long.MAX_VALUE;
-    }
-
-    /** From when on the database counts as hung; {@link Long#MAX_VALUE} if no entry waits for it. */
-    long hungFromNanos() {
-        long sinceNanos = Math.max(preparingSinceNanos, applier.external().busySinceNanos());
-        return sinceNanos == Long.MAX_VALUE ? sinceNanos : sinceNanos + HUNG_TIMEOUTS * timeoutNanos();
+    /** Since when an entry has waited for one call of the database; {@link Long#MAX_VALUE} if none does. */
+    long databaseBusySinceNanos() {
+        return Math.max(preparingSinceNanos, applier.external().busySinceNanos());
     }
 
     /**
@@ -166,9 +115,9 @@ final class ApplyLoop {
                 && (canApply || applier.needsCleanup() || waiting.reads().areReady());
     }
 
-    /** When {@link #expireReads} or {@link #transferIfHung} is due; {@link Long#MAX_VALUE} for never. */
+    /** When {@link #expireReads} is due; {@link Long#MAX_VALUE} for never. */
     long nextDeadlineNanos() {
-        return Math.min(Math.min(readsDeadlineNanos(), replayDeadlineNanos()), transferDeadlineNanos());
+        return Math.min(readsDeadlineNanos(), replayDeadlineNanos());
     }
 
     /** When confirmed reads have waited long enough for entries that this replica does not have. */

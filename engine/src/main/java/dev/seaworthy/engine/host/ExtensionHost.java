@@ -3,6 +3,7 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.LeadershipEvents;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
@@ -15,6 +16,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What a replica offers to its {@link ReplicaExtension}s. Not thread safe, and not part of the supported API. */
 public final class ExtensionHost {
@@ -80,6 +82,11 @@ public final class ExtensionHost {
         parts.waiting().onLeadershipLost();
     }
 
+    /** Passes an event to the core's leadership policy in the next run. */
+    void notifyPolicy(Consumer<LeadershipEvents> event) {
+        execute(() -> event.accept(replica.leadership()));
+    }
+
     /** Queues a task for the next run. It is dropped if the replica has halted. */
     public void execute(Runnable task) {
         replica.execute(task);
@@ -140,7 +147,9 @@ public final class ExtensionHost {
             }
             byte[] body = new byte[frame.body().remaining()];
             frame.body().get(body);
-            if (frame.to().equals(core().self()) && frame.term() == core().term() && !core().isHalted()) {
+            if (frame.to().equals(core().self())
+                    && (frame.term() == core().term() || !type.needsSameTerm())
+                    && !core().isHalted()) {
                 for (ReplicaExtension extension : extensions) {
                     extension.onMessage(frame.from(), type, new DataInputStream(new ByteArrayInputStream(body)));
                 }

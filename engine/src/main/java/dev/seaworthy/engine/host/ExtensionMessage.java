@@ -52,10 +52,21 @@ public enum ExtensionMessage {
     DIGEST_REPORT,
     /** The leader acknowledges those, and lists the members that differ. */
     DIGEST_VERDICT,
+    /** A follower reports how well it could lead. */
+    FITNESS_REPORT,
+    /** A replica whose election timeout is doubled asks whether an election is under way. */
+    ELECTION_PROBE,
+    /** The answer of a voter that neither knows a leader nor waits for its disk. */
+    ELECTION_PROBE_REPLY,
     /** Stands for every message of a newer release. It is never sent, and stays last. */
     UNKNOWN;
 
     private static final List<ExtensionMessage> BY_CODE = List.of(values());
+
+    /** Whether it is dropped unless its sender and its receiver are in the same term. */
+    boolean needsSameTerm() {
+        return this != ELECTION_PROBE && this != ELECTION_PROBE_REPLY;
+    }
 
     /** Writes the bytes with which the message begins. */
     void writeTo(DataOutputStream out) throws IOException {

@@ -23,8 +23,8 @@ public interface ExternalState extends ReplicaExtension {
     /** Whether so many entries wait to be applied that a leader must refuse proposals. */
     boolean isBacklogged();
 
-    /** Whether this state is known to be damaged, so that it cannot be sent to other members. */
-    default boolean isDamaged() {
+    /** Whether recent checkpoints have failed, so that members which need one should get it from another leader. */
+    default boolean cannotSendCheckpoints() {
         return false;
     }
 

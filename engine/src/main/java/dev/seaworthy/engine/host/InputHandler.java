@@ -55,7 +55,7 @@ final class InputHandler implements Input.Handler {
             return;
         }
         Message message = frame.message();
-        if (message instanceof Message.TimeoutNow && replica.hasFaultyDatabase()) {
+        if (message instanceof Message.TimeoutNow && replica.hasHungDatabase()) {
             // It would only have to hand the leadership over again.
             return;
         }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * The side of a replica that {@link SlowLeaderPolicy} measures. A leader whose work has waited for a heartbeat asks its
- * followers to measure. Every replica answers a probe once it has applied the entries that the probe names, as far as
- * it knows them to be committed. Not thread safe.
+ * The side of a replica that {@link SlowLeaderDetector} measures. A leader whose work has waited for a heartbeat asks
+ * its followers to measure. Every replica answers a probe once it has applied the entries that the probe names, as far
+ * as it knows them to be committed. Not thread safe.
  */
 final class LatencyProbes implements ReplicaExtension {
     private record Probe(long round, long index) {}

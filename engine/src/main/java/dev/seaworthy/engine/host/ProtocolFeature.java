@@ -9,7 +9,7 @@ import dev.seaworthy.engine.core.Capabilities;
 enum ProtocolFeature {
     /** See {@link FullDiskPolicy}. */
     FULL_DISK_NOTICES(1, Capabilities.FULL_DISK_NOTICES),
-    /** See {@link SlowLeaderPolicy} and {@link PreferredLeaderPolicy}. */
+    /** See {@link SlowLeaderDetector} and {@link PreferredLeaderSearch}. */
     LATENCY_PROBES(1, Capabilities.LATENCY_PROBES),
     /** Ignores the {@link ExtensionMessage}s of newer releases. */
     NEW_MESSAGES(1, Capabilities.LATENCY_PROBES);

@@ -7,10 +7,10 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.LeadershipEvents;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -52,7 +52,8 @@ public final class Replica {
     private final FeatureNegotiator features;
     private final RollbackDetector rollbacks;
     private final ConditionTracker conditions;
-    private final SlowLeaderPolicy slowLeaders = new SlowLeaderPolicy();
+    private final FitnessReporter fitness = new FitnessReporter();
+    private final LeadershipEvents leadership;
     private final EffectRunner.Parts parts;
     private final EffectRunner effects;
     private final RequestedChanges changes;
@@ -76,6 +77,7 @@ public final class Replica {
         features = FeatureNegotiator.among(extensions);
         rollbacks = new RollbackDetector(ports.observer());
         conditions = new ConditionTracker(ports.observer());
+        SlowLeaderDetector slowLeaders = new SlowLeaderDetector();
         // The negotiator is last, so that it sends the requests that the others cause in the same run.
         this.extensions = Stream.concat(
                         extensions.stream().filter(it -> !it.equals(features)),
@@ -83,6 +85,8 @@ public final class Replica {
                                 fullDisks,
                                 new LatencyProbes(slowLeaders::suspectsLeader),
                                 slowLeaders,
+                                fitness,
+                                new ElectionProbes(),
                                 rollbacks,
                                 conditions,
                                 features))
@@ -106,6 +110,7 @@ public final class Replica {
                         restored.base(),
                         restored.log(),
                         applier.appliedIndex()));
+        leadership = new LeadershipEvents(core);
         core.reportProbesTo(ports.observer()::onProbe);
         CatchUpReads catchUp = new CatchUpReads(ports, outbox, core, logReads);
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());
@@ -282,15 +287,12 @@ public final class Replica {
             inbox.remove().deliverTo(inputs);
             carryOut();
         }
+        fitness.update();
+        carryOut();
         if (now >= core.nextDeadlineNanos()) {
             core.onTimer(now);
             carryOut();
         }
-        if (applyLoop.transferIfLoading(now)) {
-            ports.observer().onProbe(ReplicaProbe.TRANSFER_FOR_SNAPSHOT_LOAD);
-            carryOut();
-        }
-        applyLoop.transferIfHung(now);
         acceptReads();
         applyLoop.expireReads(now);
         changes.admit(now);
@@ -388,8 +390,8 @@ public final class Replica {
         return fullDisks;
     }
 
-    SlowLeaderPolicy slowLeaders() {
-        return slowLeaders;
+    LeadershipEvents leadership() {
+        return leadership;
     }
 
     Effect.Halt haltCause() {
@@ -400,8 +402,12 @@ public final class Replica {
         return nowNanos;
     }
 
-    boolean hasFaultyDatabase() {
-        return nowNanos >= applyLoop.hungFromNanos() || applier.external().isDamaged();
+    boolean hasHungDatabase() {
+        return fitness.isHung();
+    }
+
+    long databaseBusySinceNanos() {
+        return applyLoop.databaseBusySinceNanos();
     }
 
     int electionPriority() {

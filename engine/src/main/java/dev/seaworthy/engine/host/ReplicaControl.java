@@ -2,6 +2,7 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.Fitness;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
@@ -56,9 +57,14 @@ public final class ReplicaControl {
         return replica.parts().applier().external().hasFailedVerification();
     }
 
-    /** Whether this member was recently replaced as leader for being slow, and so should not lead again yet. */
-    public boolean distrusts(Member member, long now) {
-        return replica.slowLeaders().distrusts(member, now);
+    /** See {@link LeadershipEvents#accepts}. */
+    public boolean acceptsSuccessor(Member member, Fitness own, long now) {
+        return replica.leadership().accepts(member, own, now);
+    }
+
+    /** Whether an entry has waited so long for the database that this replica cannot lead. */
+    public boolean hasHungDatabase() {
+        return replica.hasHungDatabase();
     }
 
     /** Whether the state machine must not be used, because it has yet to load a snapshot. */

@@ -82,7 +82,8 @@ final class ReplicaHarness implements Transport, ReplicaObserver {
     /** Node 1, a follower so far, elected by node 2; the first entry of its term is committed. */
     static ReplicaHarness elected(ReplicaHarness node) {
         long term = node.replica.core().term();
-        node.timeOut();
+        node.now = node.replica.core().nextDeadlineNanos();
+        node.run();
         node.receive(new Message.PreVoteReply(member(2), member(1), term, true));
         node.run();
         node.sync();

@@ -6,7 +6,7 @@ import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.digest.DigestChecker;
-import dev.seaworthy.engine.host.PreferredLeaderPolicy;
+import dev.seaworthy.engine.host.PreferredLeaderSearch;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaService;
@@ -99,7 +99,7 @@ public final class ServerCore implements ReplicaService {
         scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
         extensions.add(new LeadershipTracker(ports.observer()));
         extensions.add(new ClusterTracker(ports.observer()));
-        extensions.add(new PreferredLeaderPolicy());
+        extensions.add(new PreferredLeaderSearch());
         extensions.add(new SpaceFreeingCommands());
         if (store.hasApplication()) {
             extensions.addAll(ApplicationRuntime.extensions(

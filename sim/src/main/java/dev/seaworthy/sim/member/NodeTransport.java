@@ -32,6 +32,9 @@ final class NodeTransport implements Transport {
             ExtensionMessage.LEVEL_REQUEST,
             ExtensionMessage.LEVEL_REPLY,
             ExtensionMessage.ACKNOWLEDGMENT_CHECK,
+            ExtensionMessage.FITNESS_REPORT,
+            ExtensionMessage.ELECTION_PROBE,
+            ExtensionMessage.ELECTION_PROBE_REPLY,
             ExtensionMessage.DIGEST_REPORT);
 
     private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)

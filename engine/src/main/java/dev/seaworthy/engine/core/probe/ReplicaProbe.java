@@ -58,7 +58,11 @@ public enum ReplicaProbe {
     SNAPSHOT_DROPPED_WHILE_SAVED,
     /** Another snapshot is installed before the state machine has loaded the previous one. */
     SNAPSHOT_INSTALLED_DURING_LOAD,
-    /** A leader begins a transfer because its state machine is still loading a snapshot. */
+    /** A leader begins a transfer because its state machine hangs, loads a snapshot, or yields no checkpoint. */
+    TRANSFER_FOR_STATE_MACHINE,
+    /** A replica campaigns before its doubled timeout has passed, because no election is under way. */
+    ELECTION_BACKOFF_SKIPPED,
+    /** A leader looks for a successor because its state machine is still loading a snapshot. */
     TRANSFER_FOR_SNAPSHOT_LOAD,
     /** A leader accepts only what leads to free space, because it has no quorum without full disks. */
     WRITES_RESTRICTED,

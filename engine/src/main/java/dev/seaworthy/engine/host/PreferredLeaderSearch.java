@@ -1,8 +1,8 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.core.Fitness;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
-import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Comparator;
@@ -11,22 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Returns the leadership to a voter with a better, that is lower, election priority. A leader whose priority is not the
- * best possible offers it once per election timeout. A better voter accepts if it could lead, and has applied what was
- * committed at the offer before. The leader transfers to the best of those, once that has accepted enough offers in a
- * row.
+ * Finds a voter with a better, that is lower, election priority. A leader whose priority is not the best possible
+ * offers it once per election timeout. A better voter accepts if it could lead, and has applied what was committed at
+ * the offer before. The leadership policy learns of the best of those, once that has accepted enough offers in a row.
  *
- * <p>Priorities are totally ordered, so transfers form no cycle. If the leadership soon comes back, the leader requires
- * twice as many offers, so an unstable voter causes few elections. Any message may be lost. Not thread safe, and not
- * part of the supported API.
+ * <p>Priorities are totally ordered, so transfers form no cycle. Any message may be lost. Not thread safe, and not part
+ * of the supported API.
  */
-public final class PreferredLeaderPolicy implements ReplicaExtension {
+public final class PreferredLeaderSearch implements ReplicaExtension {
     private static final long OFFERS_MIN = 8;
-
-    /** A transfer counts as a success if this member makes no offer for so many times its next wait. */
-    private static final int STABLE_WAITS = 8;
-
-    private static final int DOUBLINGS_MAX = 10;
 
     /** A voter that has accepted all offers from the first to the last. */
     private record Candidate(int priority, long firstOffer, long lastOffer) {}
@@ -37,7 +30,6 @@ public final class PreferredLeaderPolicy implements ReplicaExtension {
     private long offer;
     private long offeredNanos;
     private long offeredCommitIndex;
-    private int doublings;
 
     @Override
     public void start(ExtensionHost started) {
@@ -62,8 +54,8 @@ public final class PreferredLeaderPolicy implements ReplicaExtension {
 
     private boolean couldLead() {
         return LatencyProbes.couldLead(host.core().status())
-                && !host.replica().hasFaultyDatabase()
-                && !host.replica().slowLeaders().distrusts(host.core().self(), host.now());
+                && host.replica().leadership().fitness() == Fitness.FIT
+                && !host.replica().leadership().isInBackoff();
     }
 
     /** A leader runs with each heartbeat, so this needs no deadline. */
@@ -76,7 +68,6 @@ public final class PreferredLeaderPolicy implements ReplicaExtension {
         if (term != host.core().term()) {
             term = host.core().term();
             candidates.clear();
-            doublings = (host.now() - offeredNanos) / timeoutNanos > STABLE_WAITS * offersNeeded() ? 0 : doublings;
         }
         List<Member> voters = host.core().status().peers().stream()
                 .filter(peer -> peer.matchIndex() >= offeredCommitIndex)
@@ -89,8 +80,9 @@ public final class PreferredLeaderPolicy implements ReplicaExtension {
         candidates.entrySet().stream()
                 .min(Map.Entry.comparingByValue(
                         Comparator.comparingInt(Candidate::priority).thenComparingLong(Candidate::firstOffer)))
-                .filter(best -> offer - best.getValue().firstOffer() + 1 >= offersNeeded())
-                .ifPresent(best -> transferTo(best.getKey()));
+                .filter(best -> offer - best.getValue().firstOffer() + 1 >= OFFERS_MIN)
+                .map(Map.Entry::getKey)
+                .ifPresent(best -> host.notifyPolicy(it -> it.onPreferred(host.now(), best)));
         offerTo(voters);
     }
 
@@ -105,17 +97,6 @@ public final class PreferredLeaderPolicy implements ReplicaExtension {
         }
         offeredNanos = host.now();
         offeredCommitIndex = host.core().commitIndex();
-    }
-
-    private void transferTo(Member voter) {
-        candidates.clear();
-        doublings = Math.min(doublings + 1, DOUBLINGS_MAX);
-        host.probe(ReplicaProbe.TRANSFER_FOR_PRIORITY);
-        host.replica().transferLeadership(voter.nodeId(), outcome -> {});
-    }
-
-    private long offersNeeded() {
-        return OFFERS_MIN << doublings;
     }
 
     private int priority() {

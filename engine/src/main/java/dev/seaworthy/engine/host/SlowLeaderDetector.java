@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Replaces a leader whose links or state machine are much slower than those of a quorum of its followers. The leader
+ * Detects a leader whose links or state machine are much slower than those of a quorum of its followers. The leader
  * cannot tell that from a cluster that is slow everywhere, and a transfer would have to cross its links, so the
  * followers decide.
  *
@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * lag, and the limit doubles if the next leader is slow, too. Any message may be lost. Safety does not depend on them.
  * Not thread safe.
  */
-final class SlowLeaderPolicy implements ReplicaExtension {
+final class SlowLeaderDetector implements ReplicaExtension {
     private static final int SLOWER_FACTOR = 4;
 
     /** The limit of the lag, in longest election timeouts. A leader with a slow disk hands over before that. */
@@ -89,11 +89,6 @@ final class SlowLeaderPolicy implements ReplicaExtension {
     /** Whether this follower has measured at least half the lag for which it would replace its leader. */
     boolean suspectsLeader() {
         return term == host.core().term() && 2 * lagNanos >= lagMaxNanos();
-    }
-
-    /** Whether this member was replaced for being slow, so recently that it should not lead again yet. */
-    boolean distrusts(Member member, long now) {
-        return member.equals(replaced) && isReplacementRecent(now);
     }
 
     private boolean isReplacementRecent(long now) {
@@ -241,7 +236,7 @@ final class SlowLeaderPolicy implements ReplicaExtension {
         doublings = isReplacementRecent(host.now()) ? Math.min(doublings + 1, DOUBLINGS_MAX) : 1;
         replaced = host.core().leader();
         replacedNanos = host.now();
-        host.core().onSlowLeader(host.now());
+        host.replica().core().onSlowLeader(host.now());
         host.replica().carryOut();
         // The new term has to be written, also if this run has submitted its batch already.
         host.execute(() -> {});
