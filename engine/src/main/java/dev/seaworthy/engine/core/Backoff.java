@@ -21,6 +21,9 @@ final class Backoff {
     /** A leader that has lasted for this many election timeouts ends the backoff, even if nothing is committed. */
     private static final int STABLE_TIMEOUTS = 4;
 
+    /** An election takes a sync of the candidate, and up to two of each voter. One more is for variation. */
+    private static final int ELECTION_SYNCS = 4;
+
     private final Limits limits;
 
     /** How many terms count against the timeout since this process last saw an entry of its current term committed. */
@@ -69,12 +72,20 @@ final class Backoff {
         return 1L << Math.max(0, termsWithoutCommit - FREE_TERMS);
     }
 
-    void onTimeoutBegun(long nowNanos, long timeoutNanos, boolean isLeaderless) {
-        usualDeadlineNanos =
-                isLeaderless && electionFactor() > 1 ? nowNanos + timeoutNanos / electionFactor() : Long.MAX_VALUE;
+    /** A replica without a leader has drawn this election timeout. Its last sync has taken so long. */
+    void onTimeoutBegun(long nowNanos, long timeoutNanos, long syncNanos) {
+        // Slow disks keep their part of the factor. Otherwise, two candidates could overtake each other forever.
+        long neededFactor = 1 + ELECTION_SYNCS * syncNanos / limits.electionTimeoutMinNanos();
+        usualDeadlineNanos = neededFactor < electionFactor()
+                ? nowNanos + timeoutNanos / electionFactor() * neededFactor
+                : Long.MAX_VALUE;
     }
 
-    /** When a doubled election timeout would end without its factor; {@link Long#MAX_VALUE} if it is not doubled. */
+    void onLeaderKnown() {
+        usualDeadlineNanos = Long.MAX_VALUE;
+    }
+
+    /** When a doubled election timeout may end if the links are fast; {@link Long#MAX_VALUE} if no sooner. */
     long usualDeadlineNanos() {
         return usualDeadlineNanos;
     }

@@ -56,7 +56,7 @@ final class Elections {
         }
     }
 
-    /** A quorum answers quickly, and neither has a leader nor waits for a disk. So no election is under way. */
+    /** A quorum answers quickly, and neither has a leader nor waits for a disk. */
     void onQuorumIdle() {
         if (state.role.leader() == null && state.nowNanos >= state.backoff.usualDeadlineNanos()) {
             state.probes.hit(ReplicaProbe.ELECTION_BACKOFF_SKIPPED);

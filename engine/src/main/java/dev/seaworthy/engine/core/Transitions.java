@@ -130,7 +130,11 @@ final class Transitions {
     void resetElectionDeadline() {
         long timeoutNanos = state.drawElectionTimeoutNanos();
         state.electionDeadlineNanos = state.nowNanos + timeoutNanos;
-        state.backoff.onTimeoutBegun(state.nowNanos, timeoutNanos, state.role.leader() == null);
+        if (state.role.leader() == null) {
+            state.backoff.onTimeoutBegun(state.nowNanos, timeoutNanos, state.durability.syncLatency.lastNanos());
+        } else {
+            state.backoff.onLeaderKnown();
+        }
     }
 
     /** Casts this replica's vote in the current term. */

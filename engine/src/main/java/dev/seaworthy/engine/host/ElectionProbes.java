@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * Ends the wait for a doubled election timeout once the outage that has doubled it is over. When its usual timeout has
  * passed, a replica probes the voters. Those answer that neither know a leader nor wait for their disk. If a quorum
- * does so quickly, no election is under way, and the replica campaigns. Any message may be lost. Not thread safe.
+ * does so quickly, the replica campaigns. Any message may be lost. Not thread safe.
  */
 final class ElectionProbes implements ReplicaExtension {
     private final TreeSet<Member> answered = new TreeSet<>();

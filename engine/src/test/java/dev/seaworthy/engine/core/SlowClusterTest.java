@@ -107,6 +107,21 @@ class SlowClusterTest {
     }
 
     @Test
+    void idleQuorumEndsADoubledTimeoutOnlyIfTheOwnDiskIsFast() {
+        for (long syncNanos : new long[] {0, 2 * MAX}) {
+            CoreHarness node = CoreHarness.started(1, 3);
+            for (int term = 1; term <= 5; term++) {
+                becomeCandidate(node);
+                node.pass(syncNanos);
+                node.persistAll();
+            }
+            new LeadershipEvents(node.core).onQuorumIdle(node.now + 2 * MAX);
+
+            assertEquals(syncNanos == 0 ? RoleName.PRE_CANDIDATE : RoleName.CANDIDATE, node.core.role());
+        }
+    }
+
+    @Test
     void followerNoticesTheLossOfItsLeaderWithoutBackoff() {
         CoreHarness node = CoreHarness.started(1, 3);
         for (int term = 1; term <= 5; term++) {

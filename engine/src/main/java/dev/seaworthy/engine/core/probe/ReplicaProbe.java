@@ -60,7 +60,7 @@ public enum ReplicaProbe {
     SNAPSHOT_INSTALLED_DURING_LOAD,
     /** A leader begins a transfer because its state machine hangs, loads a snapshot, or yields no checkpoint. */
     TRANSFER_FOR_STATE_MACHINE,
-    /** A replica campaigns before its doubled timeout has passed, because no election is under way. */
+    /** A replica campaigns before its doubled timeout has passed, because a quorum is fast and idle. */
     ELECTION_BACKOFF_SKIPPED,
     /** A leader looks for a successor because its state machine is still loading a snapshot. */
     TRANSFER_FOR_SNAPSHOT_LOAD,
