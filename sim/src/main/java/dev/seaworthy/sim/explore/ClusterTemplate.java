@@ -10,6 +10,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.SnapshotChunk;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.schedule.ClusterShape;
 import java.util.LinkedHashMap;
@@ -40,20 +41,9 @@ final class ClusterTemplate {
                 .mapToObj(MemberName::first)
                 .toList();
         initial = new Configuration(all.subList(0, shape.voters()), List.of(), all.subList(shape.voters(), all.size()));
-        Limits usual = Limits.DEFAULT;
-        limits = new Limits(
-                usual.electionTimeoutMinNanos(),
-                usual.electionTimeoutMaxNanos(),
-                usual.heartbeatNanos(),
-                usual.appendBytesMax(),
-                shape.entriesPerMessage(),
-                usual.inflightMessagesMax(),
-                usual.inflightBytesMax(),
-                usual.uncommittedBytesMax(),
-                usual.entryBytesMax(),
-                usual.chunkBytesMax(),
-                /* trailingEntries= */ 0,
-                usual.diskStallNanos());
+        limits = new RecordDraft<>(Limits.DEFAULT.withTrailingEntries(0).withCommitDelayNanos(0))
+                .set("appendEntriesMax", shape.entriesPerMessage())
+                .build();
     }
 
     static int node(Member member) {

@@ -1,198 +1,160 @@
 package dev.seaworthy.sim.shrink;
 
-import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.NetworkSpec;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
-import java.util.ArrayList;
+import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.List;
 
 /** Simplifies the environment of a scenario: fewer machines and clients, no noise, default settings. */
 final class EnvironmentShrinker {
-    private static final long CACHE_BYTES = ReplicaSpec.PLAIN.logCacheBytesMax();
-    private static final int NO_SNAPSHOTS = ReplicaSpec.PLAIN.snapshotEntries();
+    private static final List<String> MESSAGE_LIMITS = List.of(
+            "appendBytesMax",
+            "appendEntriesMax",
+            "inflightMessagesMax",
+            "inflightBytesMax",
+            "uncommittedBytesMax",
+            "entryBytesMax");
+    private static final List<String> TIMEOUTS =
+            List.of("electionTimeoutMinNanos", "electionTimeoutMaxNanos", "heartbeatNanos");
 
     private EnvironmentShrinker() {}
 
-    static List<Scenario> machines(Scenario scenario) {
-        Simplification.Forms forms = new Simplification.Forms(scenario);
+    static void machines(Scenario scenario, Variants variants) {
         for (int node = scenario.nodes(); node >= 1; node--) {
             int removed = node;
-            forms.add(draft -> draft.withoutNode(removed));
+            variants.add(draft -> RemovableParts.removeNode(scenario, removed, draft));
         }
-        forms.add(draft -> draft.machines = Collections.nCopies(scenario.nodes(), MachineSpec.PLAIN));
+        variants.set("machines", Collections.nCopies(scenario.nodes(), MachineSpec.PLAIN));
         for (int i = 0; i < scenario.nodes(); i++) {
-            List<MachineSpec> machines = new ArrayList<>(scenario.machines());
-            machines.set(i, MachineSpec.PLAIN);
-            forms.add(draft -> draft.machines = machines);
+            variants.replace("machines", scenario.machines(), i, MachineSpec.PLAIN);
         }
-        return forms.all();
     }
 
-    static List<Scenario> clients(Scenario scenario) {
-        WorkloadSpec spec = scenario.workload();
-        int clients = 1;
-        long operations = 1;
-        for (ClientStep step : scenario.operations()) {
-            clients = Math.max(clients, step.client());
-            operations = Math.max(operations, step.operation() + 1);
+    /** Requires individually listed operations. */
+    static void clients(Scenario scenario, Variants variants) {
+        List<ClientStep> steps = scenario.operations();
+        int clients = steps.stream().mapToInt(ClientStep::client).reduce(1, Math::max);
+        int operations = steps.stream().mapToInt(it -> (int) it.operation() + 1).reduce(1, Math::max);
+        WorkloadSpec least = new WorkloadSpec(clients, operations, 1, 0, 0, 0, 0, 1, 1);
+        variants.reset("workload", least, "clients", "operationsPerClient", "keys", "anywherePpm", "localPpm");
+        variants.set("workload.clients", clients);
+        variants.set("workload.operationsPerClient", operations);
+        for (int keys = 1; keys < scenario.workload().keys(); keys++) {
+            variants.set("workload.keys", keys);
         }
-        Simplification.Forms forms = new Simplification.Forms(scenario);
-        int needed = clients;
-        int numbered = (int) operations;
-        forms.add(draft -> draft.workload = workload(spec, needed, numbered, 1, 0, 0));
-        forms.add(draft -> draft.workload =
-                workload(spec, needed, spec.operationsPerClient(), spec.keys(), spec.anywherePpm(), spec.localPpm()));
-        forms.add(draft -> draft.workload =
-                workload(spec, spec.clients(), numbered, spec.keys(), spec.anywherePpm(), spec.localPpm()));
-        for (int keys = 1; keys < spec.keys(); keys++) {
-            int fewer = keys;
-            forms.add(draft -> draft.workload = workload(
-                    spec, spec.clients(), spec.operationsPerClient(), fewer, spec.anywherePpm(), spec.localPpm()));
-        }
-        forms.add(draft -> draft.workload =
-                workload(spec, spec.clients(), spec.operationsPerClient(), spec.keys(), 0, spec.localPpm()));
-        forms.add(draft -> draft.workload =
-                workload(spec, spec.clients(), spec.operationsPerClient(), spec.keys(), spec.anywherePpm(), 0));
-        return forms.all();
+        variants.set("workload.anywherePpm", 0);
+        variants.set("workload.localPpm", 0);
     }
 
     /** What the store does besides answering clients. */
-    static List<Scenario> store(Scenario scenario) {
+    static void store(Scenario scenario, Variants variants) {
         WorkloadSpec spec = scenario.workload();
-        Simplification.Forms forms = new Simplification.Forms(scenario);
-        forms.add(draft -> draft.workload = spec.with(null, null, null));
-        forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), null, null));
-        forms.add(draft -> draft.workload = spec.with(null, spec.watchers(), null));
-        forms.add(draft -> draft.workload = spec.with(null, null, spec.userPpm()));
-        forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), spec.watchers(), null));
-        forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), spec.watchers(), spec.userPpm(), null));
+        variants.set("workload", spec.with(null, null, null));
+        variants.set("workload", spec.with(spec.leasePpm(), null, null));
+        variants.set("workload", spec.with(null, spec.watchers(), null));
+        variants.set("workload", spec.with(null, null, spec.userPpm()));
+        variants.set("workload", spec.with(spec.leasePpm(), spec.watchers(), null));
+        variants.set("workload.lockPpm", null);
         for (int watchers = 1; watchers < spec.watcherCount(); watchers++) {
-            int fewer = watchers;
-            forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), fewer, spec.userPpm()));
+            variants.set("workload", spec.with(spec.leasePpm(), watchers, spec.userPpm()));
         }
-        return forms.all();
     }
 
-    private static WorkloadSpec workload(
-            WorkloadSpec spec, int clients, int operations, int keys, int anywherePpm, int localPpm) {
-        return new WorkloadSpec(
-                clients,
-                operations,
-                keys,
-                spec.getPpm(),
-                anywherePpm,
-                localPpm,
-                spec.thinkMeanNanos(),
-                spec.retryNanos(),
-                spec.giveUpNanos(),
-                spec.leasePpm(),
-                spec.watchers(),
-                spec.userPpm(),
-                spec.lockPpm());
+    static void network(Variants variants) {
+        NetworkSpec plain = NetworkSpec.PLAIN;
+        variants.set("network", plain);
+        variants.reset("network", plain, "queueBytesMax");
+        variants.reset(
+                "network", plain, "delayMaxNanos", "tailPpm", "tailNanos", "lossPpm", "duplicationPpm", "inOrder");
+        variants.reset("network", plain, "delayMaxNanos", "tailPpm", "tailNanos", "lossPpm", "duplicationPpm");
+        variants.reset("network", plain, "delayMaxNanos", "lossPpm");
+        variants.reset("network", plain, "delayMaxNanos", "duplicationPpm");
+        variants.reset("network", plain, "delayMaxNanos", "tailPpm", "tailNanos");
+        variants.reset("network", plain, "delayMaxNanos", "inOrder");
     }
 
-    static List<Scenario> network(Scenario scenario) {
-        NetworkSpec net = scenario.network();
-        long min = net.delayMinNanos();
-        long mean = net.delayMeanNanos();
-        Simplification.Forms forms = new Simplification.Forms(scenario);
-        forms.add(draft -> draft.network = NetworkSpec.PLAIN);
-        forms.add(draft -> draft.network = net.withQueueBytesMax(null));
-        for (NetworkSpec calmer : List.of(
-                new NetworkSpec(min, mean, 0, 0, 0, 0, true),
-                new NetworkSpec(min, mean, 0, 0, 0, 0, net.inOrder()),
-                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), 0, net.duplicationPpm(), net.inOrder()),
-                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), net.lossPpm(), 0, net.inOrder()),
-                new NetworkSpec(min, mean, 0, 0, net.lossPpm(), net.duplicationPpm(), net.inOrder()),
-                new NetworkSpec(
-                        min, mean, net.tailPpm(), net.tailNanos(), net.lossPpm(), net.duplicationPpm(), true))) {
-            forms.add(draft -> draft.network = calmer.withQueueBytesMax(net.queueBytesMax()));
-        }
-        return forms.all();
+    static void disks(Variants variants) {
+        variants.set("disk", DiskSpec.PLAIN);
+        variants.reset("disk", DiskSpec.PLAIN, "syncMeanNanos", "readMeanNanos", "snapshotMeanNanos");
+        variants.reset("disk", DiskSpec.PLAIN, "readMeanNanos", "snapshotMeanNanos");
+        variants.reset("disk", DiskSpec.PLAIN, "snapshotMeanNanos");
     }
 
-    static List<Scenario> disks(Scenario scenario) {
-        DiskSpec disk = scenario.disk();
-        Simplification.Forms forms = new Simplification.Forms(scenario);
-        forms.add(draft -> draft.disk = DiskSpec.PLAIN);
-        forms.add(draft -> draft.disk = disk.withTimes(disk.syncMinNanos(), 0, 0, 0));
-        forms.add(draft -> draft.disk = disk.withTimes(disk.syncMinNanos(), disk.syncMeanNanos(), 0, 0));
-        forms.add(draft ->
-                draft.disk = disk.withTimes(disk.syncMinNanos(), disk.syncMeanNanos(), disk.readMeanNanos(), 0));
-        return forms.all();
-    }
-
-    static List<Scenario> replicas(Scenario scenario) {
-        ReplicaSpec replica = scenario.replica();
-        Simplification.Forms forms = new Simplification.Forms(scenario);
+    static void replicas(Scenario scenario, Variants variants) {
+        ReplicaSpec plain = ReplicaSpec.PLAIN;
         if (scenario.sessions() != null) {
-            forms.add(draft -> draft.sessions = SessionLimits.DEFAULT);
+            variants.set("sessions", SessionLimits.DEFAULT);
         }
-        int entries = replica.snapshotEntries();
-        long cache = replica.logCacheBytesMax();
-        int drift = replica.leaseDriftPpm();
-        Integer slow = replica.slowTurnsPpm();
-        Long loaded = replica.loadedBytesMax();
-        Long cost = replica.snapshotLogBytesMax();
-        InternalLimits internal = replica.internalLimits();
-        List<ReplicaSpec> plainer = new ArrayList<>(List.of(
-                ReplicaSpec.PLAIN,
-                new ReplicaSpec(entries, cache, drift, slow, loaded, cost, null),
-                new ReplicaSpec(entries, cache, drift, slow, loaded, null, internal),
-                new ReplicaSpec(entries, cache, drift, slow, null, cost, internal),
-                new ReplicaSpec(entries, cache, drift, null, loaded, cost, internal),
-                new ReplicaSpec(entries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded, cost, internal),
-                new ReplicaSpec(entries, cache, ReplicaSpec.NO_LEASES, slow, loaded, cost, internal),
-                new ReplicaSpec(entries, CACHE_BYTES, drift, slow, loaded, cost, internal),
-                new ReplicaSpec(NO_SNAPSHOTS, cache, drift, slow, loaded, null, internal)));
+        variants.reset("replica", plain, "digestNanos");
+        variants.set("replica", plain.withDigestNanos(scenario.replica().digestNanos()));
+        for (String name : List.of("internalLimits", "snapshotLogBytesMax", "loadedBytesMax", "slowTurnsPpm")) {
+            variants.reset("replica", plain, name);
+        }
+        variants.reset("replica", plain, "logCacheBytesMax", "leaseDriftPpm");
+        variants.reset("replica", plain, "leaseDriftPpm");
+        variants.reset("replica", plain, "logCacheBytesMax");
+        variants.reset("replica", plain, "snapshotEntries", "snapshotLogBytesMax");
         // If snapshots matter, taking them earlier reduces the number of operations needed.
-        for (int sooner = 1; entries < NO_SNAPSHOTS && sooner < entries; sooner *= 2) {
-            plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, null, internal));
-            if (cost != null) {
-                plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost, internal));
+        int entries = scenario.replica().snapshotEntries();
+        for (int sooner = 1; entries < plain.snapshotEntries() && sooner < entries; sooner *= 2) {
+            int interval = sooner;
+            variants.add(it -> it.set("replica.snapshotEntries", interval).set("replica.snapshotLogBytesMax", null));
+            if (scenario.replica().snapshotLogBytesMax() != null) {
+                variants.set("replica.snapshotEntries", interval);
             }
         }
-        forms.add(draft -> draft.replica = replica.withDigestNanos(null));
-        plainer.forEach(spec -> forms.add(draft -> draft.replica = spec.withDigestNanos(replica.digestNanos())));
-        return forms.all();
     }
 
-    static List<Scenario> limits(Scenario scenario) {
-        Limits now = scenario.limits();
+    static void limits(Scenario scenario, Variants variants) {
         Limits usual = Limits.DEFAULT;
-        Simplification.Forms forms = new Simplification.Forms(scenario);
-        forms.add(draft -> draft.limits = usual);
-        if (now.trailingEntries() != usual.trailingEntries()) {
-            forms.add(draft -> draft.limits = now.withTrailingEntries(0));
+        variants.set("limits", usual);
+        if (scenario.limits().trailingEntries() != usual.trailingEntries()) {
+            variants.set("limits.trailingEntries", 0);
         }
-        forms.add(draft -> draft.limits = limits(now, usual, usual, usual));
-        forms.add(draft -> draft.limits = limits(now, usual, now, now));
-        forms.add(draft -> draft.limits = limits(now, now, usual, now));
-        forms.add(draft -> draft.limits = limits(now, now, now, usual));
-        return forms.all();
+        variants.add(it -> it.set("limits", usual.withCommitDelayNanos(0)).copy("limits", scenario.limits(), TIMEOUTS));
+        for (List<String> names :
+                List.of(MESSAGE_LIMITS, List.of("chunkBytesMax", "trailingEntries"), List.of("diskStallNanos"))) {
+            variants.add(it -> it.copy("limits", usual, names).set("limits.commitDelayNanos", 0));
+        }
     }
 
-    private static Limits limits(Limits times, Limits messages, Limits snapshots, Limits stall) {
-        return new Limits(
-                times.electionTimeoutMinNanos(),
-                times.electionTimeoutMaxNanos(),
-                times.heartbeatNanos(),
-                messages.appendBytesMax(),
-                messages.appendEntriesMax(),
-                messages.inflightMessagesMax(),
-                messages.inflightBytesMax(),
-                messages.uncommittedBytesMax(),
-                messages.entryBytesMax(),
-                snapshots.chunkBytesMax(),
-                snapshots.trailingEntries(),
-                stall.diskStallNanos());
+    /** One group of settings at a time, towards the plain server. */
+    static void server(Scenario scenario, Variants variants) {
+        if (scenario.server() == null) {
+            return;
+        }
+        ServerSpec plain = ServerSpec.plain(scenario.progressUnitNanos());
+        variants.set("server", null);
+        variants.set("server", plain);
+        variants.reset("server", plain, "limits", "watchLimits");
+        variants.reset("server", plain, "watchLimits");
+        for (RecordComponent group : ServerLimits.class.getRecordComponents()) {
+            variants.reset("server.limits", plain.limits(), group.getName());
+        }
+        variants.set("server.relayNodes", List.of());
+        for (String name : List.of("workerMeanNanos", "etcdClientPpm", "memberPpm", "maintenancePpm")) {
+            variants.set("server." + name, 0);
+        }
+        variants.add(it -> it.set("server.applicationPpm", 0).set("server.application", null));
+        for (String name : List.of("burstPpm", "cancelPpm", "slowReaderPpm", "valueBytesMax")) {
+            variants.set("server." + name, 0);
+        }
+        for (String name :
+                List.of("clusterIdChangeNanos", "attemptNanos", "standbyNanos", "requestFeatures", "storeLimits")) {
+            variants.set("server." + name, null);
+        }
+        variants.add(it -> it.set("server.compaction", null).set("server.newCluster", null));
+        variants.set("server.application", null);
+        variants.set("server.stress", null);
     }
 }

@@ -3,7 +3,6 @@ package dev.seaworthy.sim.shrink;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.scenario.FailureSignature;
-import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +23,9 @@ public enum FaultNecessity {
      */
     public static List<FaultNecessity> ofFaults(Runs runs, Scenario scenario, Violation violation) {
         List<FaultNecessity> all = new ArrayList<>();
-        for (Fault fault : scenario.faults()) {
-            ScenarioDraft draft = new ScenarioDraft(scenario);
-            draft.faults = scenario.faults().stream()
-                    .filter(other -> other.id() != fault.id())
-                    .toList();
-            Optional<FailureSignature> failure =
-                    runs.run(draft.build().orElseThrow(), null).map(Violation::signature);
+        for (int i = 0; i < scenario.faults().size(); i++) {
+            Scenario without = RemovableParts.without(scenario, i, i + 1).orElseThrow();
+            Optional<FailureSignature> failure = runs.run(without, null).map(Violation::signature);
             all.add(
                     failure.isEmpty()
                             ? NEEDED

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.shrink;
 
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.shrink.Variants.Simplification;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,14 +15,14 @@ public final class ShrinkCandidates {
     private static final int HEAL_PARTS = 8;
     private static final long MILLI = 1_000_000;
 
-    private static final List<Simplification> CALMER = List.of(
+    static final List<Simplification> CALMER = List.of(
             EnvironmentShrinker::machines,
-            EnvironmentShrinker::network,
-            EnvironmentShrinker::disks,
+            (scenario, variants) -> EnvironmentShrinker.network(variants),
+            (scenario, variants) -> EnvironmentShrinker.disks(variants),
             EnvironmentShrinker::replicas,
             EnvironmentShrinker::limits,
             EnvironmentShrinker::store,
-            ServerShrinker::of);
+            EnvironmentShrinker::server);
 
     private static final List<Simplification> ROUNDER = List.of(ValueShrinker::faults, ValueShrinker::actions);
 
@@ -39,15 +40,15 @@ public final class ShrinkCandidates {
      */
     public static Stream<Scenario> of(Scenario scenario) {
         List<Supplier<List<Scenario>>> steps = new ArrayList<>();
-        steps.add(() -> healedEarlier(scenario));
+        steps.add(() -> Variants.of(scenario, ShrinkCandidates::healEarlier));
         for (int chunk = RemovableParts.count(scenario); chunk >= 1; chunk /= 2) {
             int parts = chunk;
             steps.add(() -> without(scenario, parts));
         }
-        CALMER.forEach(simplification -> steps.add(() -> simplification.of(scenario)));
-        ROUNDER.forEach(simplification -> steps.add(() -> simplification.of(scenario)));
+        CALMER.forEach(simplification -> steps.add(() -> Variants.of(scenario, simplification)));
+        ROUNDER.forEach(simplification -> steps.add(() -> Variants.of(scenario, simplification)));
         if (scenario.operations() != null) {
-            OF_OPERATIONS.forEach(simplification -> steps.add(() -> simplification.of(scenario)));
+            OF_OPERATIONS.forEach(simplification -> steps.add(() -> Variants.of(scenario, simplification)));
         }
         return steps.stream().flatMap(step -> step.get().stream());
     }
@@ -57,13 +58,11 @@ public final class ShrinkCandidates {
         return RemovableParts.count(scenario);
     }
 
-    static List<Scenario> healedEarlier(Scenario scenario) {
-        Simplification.Forms forms = new Simplification.Forms(scenario);
+    static void healEarlier(Scenario scenario, Variants variants) {
         for (int part = 1; part < HEAL_PARTS; part++) {
             long earlier = scenario.healNanos() / HEAL_PARTS * part / MILLI * MILLI;
-            forms.add(draft -> draft.endAt(earlier));
+            variants.add(draft -> RemovableParts.endAt(scenario, earlier, draft));
         }
-        return forms.all();
     }
 
     private static List<Scenario> without(Scenario scenario, int chunk) {

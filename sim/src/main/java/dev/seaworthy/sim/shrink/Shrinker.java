@@ -2,8 +2,10 @@ package dev.seaworthy.sim.shrink;
 
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.shrink.Variants.Simplification;
 import dev.seaworthy.sim.story.TracedRun;
 import java.util.List;
 import java.util.Optional;
@@ -35,22 +37,6 @@ public final class Shrinker {
 
     /** How many other seeds are tried. */
     private static final int SEEDS = 30;
-
-    private static final List<Simplification> SIMPLIFICATIONS = List.of(
-            EnvironmentShrinker::machines,
-            EnvironmentShrinker::network,
-            EnvironmentShrinker::disks,
-            EnvironmentShrinker::replicas,
-            EnvironmentShrinker::limits,
-            EnvironmentShrinker::store,
-            ServerShrinker::of,
-            EnvironmentShrinker::clients,
-            ValueShrinker::faults,
-            ValueShrinker::actions,
-            ValueShrinker::operations);
-
-    /** The other settings of hosts depend on each other, and their oracles' bounds on them. */
-    private static final List<Simplification> OF_HOSTS = List.of(ValueShrinker::faults);
 
     private final Runs runs;
     private final CandidateSearch probe;
@@ -90,8 +76,15 @@ public final class Shrinker {
             before = smallest;
             cutTail();
             takeOut();
-            for (Simplification simplification : scenario.hosts() == null ? SIMPLIFICATIONS : OF_HOSTS) {
-                simplify(simplification);
+            if (scenario.hosts() == null) {
+                ShrinkCandidates.CALMER.forEach(this::simplify);
+                simplify(EnvironmentShrinker::clients);
+                simplify(ValueShrinker::faults);
+                simplify(ValueShrinker::actions);
+                simplify(ValueShrinker::operations);
+            } else {
+                // The other settings of hosts depend on each other, and their oracles' bounds on them.
+                simplify(ValueShrinker::faults);
             }
         } while ((!smallest.equals(before) || takeOutWithOtherDraws()) && !isSpent());
         return Optional.of(new ShrinkResult(smallest, again(), tries, !isSpent()));
@@ -99,12 +92,12 @@ public final class Shrinker {
 
     /** The same run, with every client operation listed individually. */
     private Scenario spelledOut(Scenario scenario, TracedRun run) {
-        ScenarioDraft draft = new ScenarioDraft(scenario);
-        draft.expect = signature;
-        if (draft.operations == null && scenario.hosts() == null) {
-            draft.operations = run.operations(scenario);
-        }
-        Scenario spelledOut = draft.build().orElse(scenario);
+        List<ClientStep> operations = scenario.operations() == null && scenario.hosts() == null
+                ? run.operations(scenario)
+                : scenario.operations();
+        Scenario spelledOut = Variants.changed(
+                        scenario, it -> it.set("expect", signature).set("operations", operations))
+                .orElse(scenario);
         if (!fails(spelledOut)) {
             throw new UnrepeatableException(scenario.seed());
         }
@@ -119,11 +112,9 @@ public final class Shrinker {
     private void cutTail() {
         long failedAt = again().atNanos();
         long heal = smallest.healNanos();
-        List<Scenario> cut = failedAt < heal
-                ? new ScenarioDraft(smallest)
-                        .endAt(Math.min(heal, (failedAt / MILLI + 1) * MILLI)).build().stream()
-                                .toList()
-                : ShrinkCandidates.healedEarlier(smallest);
+        long end = Math.min(heal, (failedAt / MILLI + 1) * MILLI);
+        Simplification cutOff = (scenario, variants) -> variants.add(it -> RemovableParts.endAt(scenario, end, it));
+        List<Scenario> cut = Variants.of(smallest, failedAt < heal ? cutOff : ShrinkCandidates::healEarlier);
         acceptFirstFailing(0, cut.size(), i -> Optional.of(cut.get(i)));
     }
 
@@ -185,7 +176,7 @@ public final class Shrinker {
     private void simplify(Simplification simplification) {
         int from = 0;
         while (!isSpent()) {
-            List<Scenario> forms = simplification.of(smallest);
+            List<Scenario> forms = Variants.of(smallest, simplification);
             int taken = acceptFirstFailing(from, forms.size(), i -> Optional.of(forms.get(i)));
             if (taken < 0) {
                 break;

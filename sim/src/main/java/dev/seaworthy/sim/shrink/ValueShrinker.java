@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.shrink;
 
+import dev.seaworthy.sim.kernel.RecordDraft;
 import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.Manner;
@@ -8,7 +9,7 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.Trigger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 
 /** Simplifies the remaining parts of a scenario: shorter faults, earlier occurrences of triggers, round times. */
 final class ValueShrinker {
@@ -18,110 +19,64 @@ final class ValueShrinker {
 
     private ValueShrinker() {}
 
-    static List<Scenario> faults(Scenario scenario) {
-        Simplification.Forms forms = new Simplification.Forms(scenario);
+    static void faults(Scenario scenario, Variants variants) {
         for (int i = 0; i < scenario.faults().size(); i++) {
             Fault fault = scenario.faults().get(i);
             for (long nanos : shorter(fault.forNanos())) {
-                replace(forms, scenario, i, with(fault, fault.atNanos(), fault.trigger(), nanos));
+                variants.replace("faults", scenario.faults(), i, with(fault, "forNanos", nanos));
             }
-            if (fault.trigger() == null) {
-                for (long nanos : rounder(fault.atNanos())) {
-                    replace(forms, scenario, i, with(fault, nanos, null, fault.forNanos()));
-                }
-            } else {
-                replace(forms, scenario, i, with(fault, 0, fault.trigger(), fault.forNanos()));
-                for (Trigger trigger : simpler(fault.trigger())) {
-                    replace(forms, scenario, i, with(fault, 0, trigger, fault.forNanos()));
-                }
+            for (Fault retimed : retimed(fault, fault.atNanos(), fault.trigger())) {
+                variants.replace("faults", scenario.faults(), i, retimed);
             }
         }
-        return forms.all();
     }
 
-    private static void replace(Simplification.Forms forms, Scenario scenario, int at, Fault fault) {
-        List<Fault> faults = new ArrayList<>(scenario.faults());
-        faults.set(at, fault);
-        forms.add(draft -> draft.faults = faults);
-    }
-
-    private static Fault with(Fault fault, long atNanos, Trigger trigger, long forNanos) {
-        return new Fault(
-                fault.id(), fault.kind(), fault.shape(), fault.node(), atNanos, trigger, forNanos, fault.group());
-    }
-
-    static List<Scenario> actions(Scenario scenario) {
-        Simplification.Forms forms = new Simplification.Forms(scenario);
+    static void actions(Scenario scenario, Variants variants) {
         for (int i = 0; i < scenario.actions().size(); i++) {
             MembershipAction action = scenario.actions().get(i);
-            replace(
-                    forms,
-                    scenario,
-                    i,
-                    with(action, Manner.PATIENT, action.count(), action.atNanos(), action.trigger()));
-            replace(forms, scenario, i, with(action, action.manner(), 1, action.atNanos(), action.trigger()));
-            if (action.trigger() == null) {
-                for (long nanos : rounder(action.atNanos())) {
-                    replace(forms, scenario, i, with(action, action.manner(), action.count(), nanos, null));
-                }
-            } else {
-                replace(forms, scenario, i, with(action, action.manner(), action.count(), 0, action.trigger()));
-                for (Trigger trigger : simpler(action.trigger())) {
-                    replace(forms, scenario, i, with(action, action.manner(), action.count(), 0, trigger));
-                }
+            variants.replace("actions", scenario.actions(), i, with(action, "manner", Manner.PATIENT));
+            variants.replace("actions", scenario.actions(), i, with(action, "count", 1));
+            for (MembershipAction retimed : retimed(action, action.atNanos(), action.trigger())) {
+                variants.replace("actions", scenario.actions(), i, retimed);
             }
         }
-        return forms.all();
     }
 
-    private static void replace(Simplification.Forms forms, Scenario scenario, int at, MembershipAction action) {
-        List<MembershipAction> actions = new ArrayList<>(scenario.actions());
-        actions.set(at, action);
-        forms.add(draft -> draft.actions = actions);
-    }
-
-    private static MembershipAction with(
-            MembershipAction action, Manner manner, int count, long atNanos, Trigger trigger) {
-        return new MembershipAction(action.id(), action.kind(), manner, action.node(), count, atNanos, trigger);
-    }
-
-    static List<Scenario> operations(Scenario scenario) {
-        Simplification.Forms forms = new Simplification.Forms(scenario);
+    /** Requires individually listed operations. */
+    static void operations(Scenario scenario, Variants variants) {
+        List<ClientStep> steps = scenario.operations();
         for (int digits = 1; digits <= DIGITS_MAX; digits++) {
             int kept = digits;
-            List<ClientStep> steps = new ArrayList<>();
-            for (ClientStep step : scenario.operations()) {
-                steps.add(at(step, nanos -> rounded(nanos, kept)));
-            }
-            forms.add(draft -> draft.operations = steps);
+            List<ClientStep> rounded = new ArrayList<>(steps);
+            rounded.replaceAll(step -> with(step, "atNanos", rounded(step.atNanos(), kept)));
+            variants.set("operations", rounded);
         }
-        for (int i = 0; i < scenario.operations().size(); i++) {
-            ClientStep step = scenario.operations().get(i);
-            for (long nanos : rounder(step.atNanos())) {
-                List<ClientStep> steps = new ArrayList<>(scenario.operations());
-                steps.set(i, at(step, before -> nanos));
-                forms.add(draft -> draft.operations = steps);
+        for (int i = 0; i < steps.size(); i++) {
+            for (ClientStep retimed : retimed(steps.get(i), steps.get(i).atNanos(), null)) {
+                variants.replace("operations", steps, i, retimed);
             }
         }
-        return forms.all();
     }
 
-    private static ClientStep at(ClientStep step, LongUnaryOperator time) {
-        return new ClientStep(step.client(), step.operation(), time.applyAsLong(step.atNanos()));
-    }
-
-    private static List<Trigger> simpler(Trigger trigger) {
-        List<Trigger> simpler = new ArrayList<>();
+    /** A fault, action or operation at rounder times, or with simpler triggers if it has one. */
+    private static <T extends Record> List<T> retimed(T part, long atNanos, Trigger trigger) {
+        if (trigger == null) {
+            return rounder(atNanos).stream()
+                    .map(it -> with(part, "atNanos", it))
+                    .toList();
+        }
+        T untimed = with(part, "atNanos", 0);
+        List<T> simpler = new ArrayList<>(List.of(untimed));
         if (trigger.delayNanos() > 0) {
-            simpler.add(new Trigger(trigger.event(), trigger.node(), trigger.nth(), 0));
+            simpler.add(with(untimed, "trigger.delayNanos", 0));
         }
-        for (int nth = 1; nth < trigger.nth(); nth++) {
-            simpler.add(new Trigger(trigger.event(), trigger.node(), nth, trigger.delayNanos()));
-        }
-        for (long nanos : rounder(trigger.delayNanos())) {
-            simpler.add(new Trigger(trigger.event(), trigger.node(), trigger.nth(), nanos));
-        }
+        IntStream.range(1, trigger.nth()).forEach(nth -> simpler.add(with(untimed, "trigger.nth", nth)));
+        rounder(trigger.delayNanos()).forEach(nanos -> simpler.add(with(untimed, "trigger.delayNanos", nanos)));
         return simpler;
+    }
+
+    private static <T extends Record> T with(T part, String path, Object value) {
+        return new RecordDraft<>(part).set(path, value).build();
     }
 
     private static List<Long> shorter(long nanos) {

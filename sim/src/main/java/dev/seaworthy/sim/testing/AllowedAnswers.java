@@ -101,16 +101,7 @@ final class AllowedAnswers {
 
     private static boolean isAccepted(Operation wrong, Object answer, Predicate<Operation> isAccepted) {
         try {
-            return isAccepted.test(new Operation(
-                    wrong.index(),
-                    wrong.process(),
-                    wrong.function(),
-                    wrong.key(),
-                    wrong.input(),
-                    answer,
-                    wrong.invocation(),
-                    wrong.completion(),
-                    wrong.outcome()));
+            return isAccepted.test(wrong.withEnd(answer, wrong.completion(), wrong.outcome()));
         } catch (RuntimeException notEvenAnAnswer) {
             return false;
         }

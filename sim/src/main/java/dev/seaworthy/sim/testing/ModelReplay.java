@@ -87,16 +87,7 @@ final class ModelReplay<S> implements Specification {
         if (answered == null || stateAt(answered, index).equals(step(stateAt(answered, index - 1), unknown, index))) {
             return unknown;
         }
-        return new Operation(
-                unknown.index(),
-                unknown.process(),
-                unknown.function(),
-                unknown.key(),
-                unknown.input(),
-                answered.output(),
-                unknown.invocation(),
-                Integer.MAX_VALUE + index,
-                Outcome.OK);
+        return unknown.withEnd(answered.output(), Integer.MAX_VALUE + index, Outcome.OK);
     }
 
     @Override

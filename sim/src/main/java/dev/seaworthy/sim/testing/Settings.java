@@ -8,11 +8,10 @@ import dev.seaworthy.sim.campaign.Campaign;
 import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
-import dev.seaworthy.sim.scenario.ClientStep;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.scenario.WorkloadSpec;
-import java.util.List;
+import dev.seaworthy.sim.shrink.RemovableParts;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -115,56 +114,24 @@ record Settings(
      * @param store whether it is for the key-value store, which alone has leases, watchers and users
      */
     Scenario tailor(Scenario drawn, String profile, boolean sessions, boolean store) {
+        RecordDraft<Scenario> draft = new RecordDraft<>(drawn).set("profile", profile);
         long heal = stormNanos == 0 ? drawn.healNanos() : Math.min(stormNanos, drawn.healNanos());
-        WorkloadSpec spec = drawn.workload();
-        WorkloadSpec workload = new WorkloadSpec(
-                clients == 0 ? spec.clients() : clients,
-                callsPerClient == 0 ? spec.operationsPerClient() : callsPerClient,
-                spec.keys(),
-                spec.getPpm(),
-                spec.anywherePpm(),
-                spec.localPpm(),
-                spec.thinkMeanNanos(),
-                spec.retryNanos(),
-                spec.giveUpNanos(),
-                store ? spec.leasePpm() : null,
-                store ? spec.watchers() : null,
-                store ? spec.userPpm() : null,
-                store ? spec.lockPpm() : null);
-        List<ClientStep> operations = drawn.operations() == null || clients != 0 || callsPerClient != 0
-                ? null
-                : drawn.operations().stream()
-                        .filter(step -> step.atNanos() < heal)
-                        .toList();
-        return new Scenario(
-                drawn.format(),
-                drawn.seed(),
-                profile,
-                drawn.nodes(),
-                drawn.voters(),
-                // As in a server, an entry holds the largest command with its session.
-                store
-                        ? drawn.limits()
-                        : drawn.limits()
-                                .withEntryBytesMax(HostOptions.DEFAULT.limits().entryBytesMax()),
-                drawn.replica(),
-                drawn.network(),
-                drawn.disk(),
-                drawn.machines(),
-                !sessions ? null : store ? drawn.sessions() : usableSessions(drawn, workload.clients()),
-                workload,
-                drawn.actions().stream()
-                        .filter(action -> action.trigger() != null || action.atNanos() < heal)
-                        .toList(),
-                drawn.faults().stream()
-                        .filter(fault -> fault.trigger() != null || fault.atNanos() < heal)
-                        .toList(),
-                heal,
-                operations,
-                drawn.expect(),
-                store ? drawn.server() : null,
-                drawn.transferAtRest(),
-                store ? drawn.durable() : null);
+        RemovableParts.endAt(drawn, heal, draft);
+        if (!store) {
+            draft.set("workload", drawn.workload().with(null, null, null));
+            draft.set("server", null).set("durable", null);
+            int clientCount = clients == 0 ? drawn.workload().clients() : clients;
+            draft.set("sessions", usableSessions(drawn, clientCount));
+            // As in a server, an entry holds the largest command with its session.
+            draft.set("limits.entryBytesMax", HostOptions.DEFAULT.limits().entryBytesMax());
+        }
+        if (clients != 0) {
+            draft.set("workload.clients", clients).set("operations", null);
+        }
+        if (callsPerClient != 0) {
+            draft.set("workload.operationsPerClient", callsPerClient).set("operations", null);
+        }
+        return (sessions ? draft : draft.set("sessions", null)).build();
     }
 
     /** The client library opens sessions until one lasts for a command, so it would wait forever if none could. */

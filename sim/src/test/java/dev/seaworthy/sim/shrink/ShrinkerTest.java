@@ -124,12 +124,11 @@ class ShrinkerTest {
             Scenario scenario = ScenarioGenerator.generate(seed, 0);
             TracedRun traced =
                     TracedRun.of((one, trace) -> ScenarioRun.run(one, trace).violation(), scenario);
-            ScenarioDraft draft = new ScenarioDraft(scenario);
-            draft.operations = traced.operations(scenario);
-            assertTrue(draft.operations.size() > 10);
+            Scenario explicit = scenario.doing(traced.operations(scenario));
+            assertTrue(explicit.operations().size() > 10);
             assertEquals(
                     ScenarioRun.run(scenario, null).hash(),
-                    ScenarioRun.run(draft.build().orElseThrow(), null).hash(),
+                    ScenarioRun.run(explicit, null).hash(),
                     "seed " + seed);
         }
     }
@@ -180,11 +179,9 @@ class ShrinkerTest {
                             .orElseThrow()
                     - 1;
             TracedRun failed = failingAt(failedNanos, whole);
-            ScenarioDraft explicit = new ScenarioDraft(scenario);
-            explicit.operations = failed.operations(scenario);
+            Scenario explicit = scenario.doing(failed.operations(scenario));
 
-            TracedRun again =
-                    failingAt(failedNanos, TracedRun.of(runs, explicit.build().orElseThrow()));
+            TracedRun again = failingAt(failedNanos, TracedRun.of(runs, explicit));
 
             assertEquals(failed.events().size(), again.events().size(), "seed " + seed);
             compared++;
