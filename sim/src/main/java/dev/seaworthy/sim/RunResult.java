@@ -1,7 +1,6 @@
 package dev.seaworthy.sim;
 
 import dev.seaworthy.sim.event.RunEnded;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -35,60 +34,6 @@ public record RunResult(
         Optional<Violation> violation,
         SortedMap<String, Long> probes,
         SortedMap<String, Long> cases) {
-    /** A result without probes. */
-    public RunResult(
-            long seed,
-            String hash,
-            long events,
-            long virtualNanos,
-            long elections,
-            long commits,
-            long operations,
-            long unknownOperations,
-            SortedMap<String, Long> faults,
-            Optional<Violation> violation) {
-        this(
-                seed,
-                hash,
-                events,
-                virtualNanos,
-                elections,
-                commits,
-                operations,
-                unknownOperations,
-                faults,
-                violation,
-                Collections.emptySortedMap());
-    }
-
-    /** A result without cases. */
-    public RunResult(
-            long seed,
-            String hash,
-            long events,
-            long virtualNanos,
-            long elections,
-            long commits,
-            long operations,
-            long unknownOperations,
-            SortedMap<String, Long> faults,
-            Optional<Violation> violation,
-            SortedMap<String, Long> probes) {
-        this(
-                seed,
-                hash,
-                events,
-                virtualNanos,
-                elections,
-                commits,
-                operations,
-                unknownOperations,
-                faults,
-                violation,
-                probes,
-                Collections.emptySortedMap());
-    }
-
     /** The last event of the run. */
     public RunEnded ended() {
         return new RunEnded(hash, events, virtualNanos, elections, commits, operations, unknownOperations);

@@ -31,6 +31,7 @@ import dev.seaworthy.zoo.PatchedRunner;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
@@ -181,7 +182,9 @@ public final class ReplayCommand implements Callable<Integer> {
                 figures.operations(),
                 figures.unknown(),
                 verdict.faults(),
-                PatchedRunner.violationOf(verdict));
+                PatchedRunner.violationOf(verdict),
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 
     private void print(RunStorage disks, Scenario scenario, String hash, Runs runs, CampaignResult result) {

@@ -45,6 +45,17 @@ final class NondeterministicSimulator implements Simulator {
             }
         }
         return new RunResult(
-                scenario.seed(), digest.hex(), EVENTS, EVENTS, 1, 1, 1, 0, new TreeMap<>(), Optional.empty());
+                scenario.seed(),
+                digest.hex(),
+                EVENTS,
+                EVENTS,
+                1,
+                1,
+                1,
+                0,
+                new TreeMap<>(),
+                Optional.empty(),
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 }

@@ -40,6 +40,18 @@ public final class PlantedSimulator implements Simulator {
                 ? Optional.of(new Violation("ElectionSafety", STORY, 2_500_000_000L))
                 : Optional.empty();
         String hash = "%032x".formatted(seed * 31 + scenario.nodes());
-        return new RunResult(seed, hash, 1_000_000, 5_000_000_000L, 2, 30, 40, 1, faults, violation);
+        return new RunResult(
+                seed,
+                hash,
+                1_000_000,
+                5_000_000_000L,
+                2,
+                30,
+                40,
+                1,
+                faults,
+                violation,
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.campaign;
 import dev.seaworthy.sim.RunResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,21 +29,12 @@ public final class Campaign {
     private final LongSupplier nanoTime;
     private final LongSupplier threadNanos;
     private final CampaignProgress progress;
-    private final RunWatchdog limit;
     private final AtomicLong nextSeed;
     private final Object progressLock = new Object();
     private boolean stopsWhenEndless;
-    private long seedsDone;
-    private long eventsDone;
-    private long violationsFound;
 
-    /** A run, and how long it kept its thread busy. */
-    private record Timed(RunResult result, long nanos) {}
-
-    /** Creates a campaign that takes the real time of its runs for the time they kept their threads busy. */
-    public Campaign(Simulator simulator, CampaignPlan plan, LongSupplier nanoTime, CampaignProgress progress) {
-        this(simulator, plan, nanoTime, nanoTime, progress);
-    }
+    /** The seeds that are done so far. Guarded by {@link #progressLock}. */
+    private CampaignResult sum = CampaignResult.EMPTY;
 
     /**
      * Creates a campaign.
@@ -59,7 +51,12 @@ public final class Campaign {
             LongSupplier nanoTime,
             LongSupplier threadNanos,
             CampaignProgress progress) {
-        this(simulator, plan, nanoTime, threadNanos, progress, RunWatchdog.DEFAULT);
+        this(
+                seed -> simulator.run(simulator.scenario(seed, plan.portfolio()), null),
+                plan,
+                nanoTime,
+                threadNanos,
+                progress);
     }
 
     /** Creates a campaign of runs that need no {@link Simulator}. The plan's portfolio is ignored. */
@@ -69,38 +66,11 @@ public final class Campaign {
             LongSupplier nanoTime,
             LongSupplier threadNanos,
             CampaignProgress progress) {
-        this(runs, plan, nanoTime, threadNanos, progress, RunWatchdog.DEFAULT);
-    }
-
-    Campaign(
-            Simulator simulator,
-            CampaignPlan plan,
-            LongSupplier nanoTime,
-            LongSupplier threadNanos,
-            CampaignProgress progress,
-            RunWatchdog limit) {
-        this(
-                seed -> simulator.run(simulator.scenario(seed, plan.portfolio()), null),
-                plan,
-                nanoTime,
-                threadNanos,
-                progress,
-                limit);
-    }
-
-    private Campaign(
-            LongFunction<RunResult> runs,
-            CampaignPlan plan,
-            LongSupplier nanoTime,
-            LongSupplier threadNanos,
-            CampaignProgress progress,
-            RunWatchdog limit) {
         this.runs = runs;
         this.plan = plan;
         this.nanoTime = nanoTime;
         this.threadNanos = threadNanos;
         this.progress = progress;
-        this.limit = limit;
         this.nextSeed = new AtomicLong(plan.fromSeed());
     }
 
@@ -110,18 +80,21 @@ public final class Campaign {
      * @throws InterruptedException if the calling thread is interrupted; runs in progress are then abandoned
      */
     public CampaignResult run() throws InterruptedException {
+        return run(RunWatchdog.DEFAULT);
+    }
+
+    CampaignResult run(RunWatchdog limit) throws InterruptedException {
         long start = nanoTime.getAsLong();
-        TotalsAccumulator sum = new TotalsAccumulator();
         // More threads than seeds would be idle.
         int jobs = (int) Math.min(plan.jobs() - 1, plan.toSeed() - plan.fromSeed()) + 1;
         ExecutorService threads = Executors.newFixedThreadPool(jobs);
         try {
-            List<Future<TotalsAccumulator>> workers = new ArrayList<>();
+            List<Future<?>> workers = new ArrayList<>();
             for (int i = 0; i < jobs; i++) {
-                workers.add(threads.submit(() -> work(start)));
+                workers.add(threads.submit(() -> work(start, limit)));
             }
-            for (Future<TotalsAccumulator> worker : workers) {
-                sum.add(worker.get());
+            for (Future<?> worker : workers) {
+                worker.get();
             }
         } catch (ExecutionException failure) {
             throw new IllegalStateException("the campaign itself failed, not one of its runs", failure.getCause());
@@ -138,52 +111,42 @@ public final class Campaign {
         return run();
     }
 
-    private TotalsAccumulator work(long start) {
-        TotalsAccumulator tally = new TotalsAccumulator();
+    private void work(long start, RunWatchdog limit) {
         while (nanoTime.getAsLong() - start < plan.wallNanosMax()
                 && !Thread.currentThread().isInterrupted()) {
             long seed = nextSeed.getAndIncrement();
             if (seed > plan.toSeed()) {
                 break;
             }
-            runOne(seed, tally);
+            runOne(seed, limit).ifPresent(this::add);
         }
-        return tally;
     }
 
-    private void runOne(long seed, TotalsAccumulator tally) {
-        RunResult result;
+    /** Empty if the thread is interrupted. */
+    private Optional<CampaignResult> runOne(long seed, RunWatchdog limit) {
         try {
-            Timed run = limit.run(() -> timed(seed));
-            tally.addBusy(run.nanos());
-            result = run.result();
+            return Optional.of(limit.run(() -> timed(seed)));
         } catch (InterruptedException abandoned) {
             Thread.currentThread().interrupt();
-            return;
+            return Optional.empty();
         } catch (Throwable failure) {
             if (stopsWhenEndless && failure instanceof EndlessRunException) {
                 nextSeed.set(plan.toSeed() + 1);
             }
-            tally.addCrash(new Finding(seed, CrashViolation.of(failure)));
-            report(0, true);
-            return;
+            return Optional.of(CampaignResult.ofCrash(seed, failure, 0));
         }
-        tally.add(result);
-        report(result.events(), result.violation().isPresent());
     }
 
-    private Timed timed(long seed) {
+    private CampaignResult timed(long seed) {
         long begun = threadNanos.getAsLong();
         RunResult result = runs.apply(seed);
-        return new Timed(result, threadNanos.getAsLong() - begun);
+        return CampaignResult.ofOne(result, threadNanos.getAsLong() - begun);
     }
 
-    private void report(long events, boolean violated) {
+    private void add(CampaignResult run) {
         synchronized (progressLock) {
-            seedsDone++;
-            eventsDone += events;
-            violationsFound += violated ? 1 : 0;
-            progress.seedDone(seedsDone, eventsDone, violationsFound);
+            sum = sum.plus(run);
+            progress.seedDone(sum.totals().seeds(), sum.totals().events(), sum.violations());
         }
     }
 }

@@ -1,7 +1,13 @@
 package dev.seaworthy.sim.campaign;
 
+import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.RunResult;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The result of a campaign.
@@ -14,6 +20,10 @@ import java.util.List;
  */
 public record CampaignResult(Totals totals, long violations, List<Finding> findings, long wallNanos, long busyNanos) {
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final int HALF_HASH_DIGITS = 16;
+
+    /** The result of no runs. */
+    static final CampaignResult EMPTY = new CampaignResult(withoutCounts(0, hex(0, 0)), 0, List.of(), 0, 0);
 
     public CampaignResult {
         findings = List.copyOf(findings);
@@ -21,16 +31,28 @@ public record CampaignResult(Totals totals, long violations, List<Finding> findi
 
     /** The result of a campaign that consists of this run. */
     public static CampaignResult ofOne(RunResult run, long wallNanos) {
-        TotalsAccumulator tally = new TotalsAccumulator();
-        tally.add(run);
-        return of(tally, wallNanos);
+        Totals totals = new Totals(
+                1,
+                run.events(),
+                run.virtualNanos(),
+                run.elections(),
+                run.commits(),
+                run.operations(),
+                run.unknownOperations(),
+                run.faults(),
+                hashOf(run.seed(), run.hash()),
+                run.probes(),
+                run.cases());
+        List<Finding> found =
+                run.violation().map(it -> new Finding(run.seed(), it)).stream().toList();
+        return new CampaignResult(totals, found.size(), found, wallNanos, wallNanos);
     }
 
     /** The result of a campaign whose only run threw {@code failure}. */
     public static CampaignResult ofCrash(long seed, Throwable failure, long wallNanos) {
-        TotalsAccumulator tally = new TotalsAccumulator();
-        tally.addCrash(new Finding(seed, CrashViolation.of(failure)));
-        return of(tally, wallNanos);
+        Totals totals = withoutCounts(1, hashOf(seed, CrashViolation.PROPERTY));
+        Finding crash = new Finding(seed, CrashViolation.of(failure));
+        return new CampaignResult(totals, 1, List.of(crash), wallNanos, wallNanos);
     }
 
     /**
@@ -38,17 +60,57 @@ public record CampaignResult(Totals totals, long violations, List<Finding> findi
      * times added up.
      */
     public static CampaignResult sum(List<CampaignResult> parts) {
-        TotalsAccumulator tally = new TotalsAccumulator();
-        long wallNanos = 0;
-        for (CampaignResult part : parts) {
-            tally.add(part.totals(), part.violations(), part.findings(), part.busyNanos());
-            wallNanos += part.wallNanos();
-        }
-        return new CampaignResult(tally.totals(), tally.violations(), tally.findings(), wallNanos, tally.busyNanos());
+        return parts.stream().reduce(EMPTY, CampaignResult::plus);
     }
 
-    private static CampaignResult of(TotalsAccumulator tally, long wallNanos) {
-        return new CampaignResult(tally.totals(), tally.violations(), tally.findings(), wallNanos, wallNanos);
+    /** Keeps the findings of the lowest seeds, so that the selection does not depend on thread timing. */
+    CampaignResult plus(CampaignResult other) {
+        TreeMap<Long, Finding> bySeed = new TreeMap<>();
+        Stream.concat(findings.stream(), other.findings.stream()).forEach(it -> bySeed.put(it.seed(), it));
+        return new CampaignResult(
+                add(totals, other.totals),
+                violations + other.violations,
+                bySeed.values().stream().limit(Campaign.FINDINGS_MAX).toList(),
+                wallNanos + other.wallNanos,
+                busyNanos + other.busyNanos);
+    }
+
+    private static Totals add(Totals a, Totals b) {
+        return new Totals(
+                a.seeds() + b.seeds(),
+                a.events() + b.events(),
+                a.virtualNanos() + b.virtualNanos(),
+                a.elections() + b.elections(),
+                a.commits() + b.commits(),
+                a.operations() + b.operations(),
+                a.unknownOperations() + b.unknownOperations(),
+                add(a.faults(), b.faults()),
+                hex(halfOfHash(a, 0) + halfOfHash(b, 0), halfOfHash(a, 1) + halfOfHash(b, 1)),
+                add(a.probes(), b.probes()),
+                add(a.cases(), b.cases()));
+    }
+
+    private static SortedMap<String, Long> add(SortedMap<String, Long> a, SortedMap<String, Long> b) {
+        SortedMap<String, Long> sum = new TreeMap<>(a);
+        b.forEach((name, count) -> sum.merge(name, count, Long::sum));
+        return sum;
+    }
+
+    private static Totals withoutCounts(long seeds, String hash) {
+        return new Totals(seeds, 0, 0, 0, 0, 0, 0, new TreeMap<>(), hash);
+    }
+
+    private static String hashOf(long seed, String runHash) {
+        Digest digest = new Digest().add(seed).add(runHash.getBytes(StandardCharsets.UTF_8));
+        return hex(digest.high(), digest.low());
+    }
+
+    private static long halfOfHash(Totals totals, int half) {
+        return HexFormat.fromHexDigitsToLong(totals.hash(), half * HALF_HASH_DIGITS, (half + 1) * HALF_HASH_DIGITS);
+    }
+
+    private static String hex(long high, long low) {
+        return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
     }
 
     /** Whether every property held in every run. */

@@ -42,7 +42,19 @@ final class ArithmeticSimulator implements Simulator {
         faults.put("ALL", seed);
         Optional<Violation> violation =
                 seed % 10 == 3 ? Optional.of(new Violation("NoThrees", "it ends in 3", seed)) : Optional.empty();
-        return new RunResult(seed, "", 10 * seed, 20 * seed, 2, 3 * seed, 4, scenario.nodes(), faults, violation);
+        return new RunResult(
+                seed,
+                "",
+                10 * seed,
+                20 * seed,
+                2,
+                3 * seed,
+                4,
+                scenario.nodes(),
+                faults,
+                violation,
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 
     @SuppressWarnings("unchecked")

@@ -66,8 +66,13 @@ class CampaignTest {
                 new Exception("no"))) {
             Simulator simulator = new ArithmeticSimulator(2, failure);
             CampaignPlan plan = new CampaignPlan(1, 5, Portfolio.DEFAULT, 2, CampaignPlan.NO_END);
-            CampaignResult result =
-                    new Campaign(simulator, plan, CampaignTest::standingStill, CampaignProgress.NONE).run();
+            CampaignResult result = new Campaign(
+                            simulator,
+                            plan,
+                            CampaignTest::standingStill,
+                            CampaignTest::standingStill,
+                            CampaignProgress.NONE)
+                    .run();
             assertEquals(5, result.totals().seeds());
             assertEquals(10 * (1 + 3 + 4 + 5), result.totals().events());
             assertEquals(2, result.violations());
@@ -116,9 +121,8 @@ class CampaignTest {
                         plan,
                         CampaignTest::standingStill,
                         CampaignTest::standingStill,
-                        CampaignProgress.NONE,
-                        new RunWatchdog(1))
-                .run();
+                        CampaignProgress.NONE)
+                .run(new RunWatchdog(1));
         assertEquals(1, result.totals().seeds());
         Finding endless = result.findings().get(0);
         assertEquals(2, endless.seed());
@@ -150,7 +154,13 @@ class CampaignTest {
         List<String> told = new ArrayList<>();
         CampaignProgress progress = (seeds, events, violations) -> told.add(seeds + " " + events + " " + violations);
         CampaignPlan plan = new CampaignPlan(2, 4, Portfolio.DEFAULT, 1, CampaignPlan.NO_END);
-        new Campaign(new ArithmeticSimulator(), plan, CampaignTest::standingStill, progress).run();
+        new Campaign(
+                        new ArithmeticSimulator(),
+                        plan,
+                        CampaignTest::standingStill,
+                        CampaignTest::standingStill,
+                        progress)
+                .run();
         assertEquals(List.of("1 20 0", "2 50 1", "3 90 1"), told);
     }
 
@@ -160,7 +170,8 @@ class CampaignTest {
             throw new IllegalArgumentException("I do not want to know");
         };
         CampaignPlan plan = new CampaignPlan(1, 2, Portfolio.DEFAULT, 1, CampaignPlan.NO_END);
-        Campaign campaign = new Campaign(new ArithmeticSimulator(), plan, CampaignTest::standingStill, angry);
+        Campaign campaign = new Campaign(
+                new ArithmeticSimulator(), plan, CampaignTest::standingStill, CampaignTest::standingStill, angry);
         assertThrows(IllegalStateException.class, campaign::run);
     }
 
@@ -187,7 +198,13 @@ class CampaignTest {
     }
 
     private static CampaignResult run(CampaignPlan plan) throws InterruptedException {
-        return new Campaign(new ArithmeticSimulator(), plan, CampaignTest::standingStill, CampaignProgress.NONE).run();
+        return new Campaign(
+                        new ArithmeticSimulator(),
+                        plan,
+                        CampaignTest::standingStill,
+                        CampaignTest::standingStill,
+                        CampaignProgress.NONE)
+                .run();
     }
 
     private static long standingStill() {
