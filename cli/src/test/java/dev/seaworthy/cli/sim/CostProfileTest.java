@@ -14,8 +14,7 @@ class CostProfileTest {
 
     @Test
     void callsMadeByAnOracleAreAttributedToIt() {
-        assertPart(
-                "VoteOracle", "sim.oracle.VoteOracle.durable", "sim.oracle.OracleGroup.durable", "sim.NodeStorage.a");
+        assertPart("VoteOracle", "sim.oracle.VoteOracle.durable", "sim.oracle.Oracles.onDurable", "sim.NodeStorage.a");
         assertPart("LogOracle", "sim.oracle.EntryTree.at", "sim.oracle.LogOracle.appended", "engine.host.Replica.run");
         assertPart("LogOracle", "engine.core.EntryId.equals", "sim.oracle.LogOracle$1.run", "sim.oracle.Oracles.a");
         assertPart(

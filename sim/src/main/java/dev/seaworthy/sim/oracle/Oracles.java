@@ -2,6 +2,7 @@ package dev.seaworthy.sim.oracle;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
@@ -14,6 +15,7 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
+import dev.seaworthy.sim.oracle.ghost.QuorumConfiguration;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.List;
 
@@ -28,10 +30,28 @@ import java.util.List;
  * <p>Machines are numbered from 1, including those in no configuration. Not thread safe.
  */
 public final class Oracles {
+    final IdentityOracle identities;
+    final VoteOracle votes;
+    final ElectionOracle elections;
+    final LogOracle log;
+    final ClusterTimeOracle time;
+    final CommitOracle commits;
+    final DataLossTracker losses;
+    final RecoveryOracle recoveries;
+    final QuorumOracle quorums;
+    final PersistBeforeSendOracle promises;
+    final ApplyOracle applications;
+    final SnapshotOracle snapshots;
+    final ReadOracle reads;
+    final SessionOracle sessions;
+    final MembershipOracle memberships;
+    final PromotionOracle promotions;
+    final TransferOracle transfers;
+    final CapabilityOracle capabilities;
+    final VoteDenialOracle denials;
+
     private final GhostState ghost;
-    private final OracleGroup family;
     private final EffectMonitor effects;
-    private final MessageMonitor messages;
 
     /**
      * Creates the oracles of a cluster whose machines have not started yet.
@@ -41,20 +61,50 @@ public final class Oracles {
      */
     public Oracles(DurableView disks, Configuration initial, long electionTimeoutMaxNanos, ViolationSink sink) {
         ghost = new GhostState(disks, initial, sink);
-        family = new OracleGroup(ghost, electionTimeoutMaxNanos);
-        effects = new EffectMonitor(ghost, family);
-        messages = new MessageMonitor(ghost, family);
+        identities = new IdentityOracle(ghost);
+        votes = new VoteOracle(ghost);
+        elections = new ElectionOracle(ghost, votes);
+        log = new LogOracle(ghost, elections);
+        time = new ClusterTimeOracle(ghost);
+        commits = new CommitOracle(ghost, elections);
+        losses = new DataLossTracker(ghost);
+        recoveries = new RecoveryOracle(ghost, elections, commits, losses);
+        quorums = new QuorumOracle(ghost, elections, commits, losses, recoveries);
+        promises = new PersistBeforeSendOracle(ghost, elections, log, commits);
+        applications = new ApplyOracle(ghost, commits);
+        snapshots = new SnapshotOracle(ghost, commits, applications);
+        reads = new ReadOracle(ghost, elections, commits, applications);
+        sessions = new SessionOracle(ghost);
+        memberships = new MembershipOracle(ghost, elections, commits);
+        promotions = new PromotionOracle(ghost, commits, losses, electionTimeoutMaxNanos);
+        transfers = new TransferOracle(ghost, elections, losses, recoveries);
+        capabilities = new CapabilityOracle(ghost);
+        denials = new VoteDenialOracle(ghost);
+        effects = new EffectMonitor(ghost, this);
     }
 
     /**
      * The machine's process starts, for the first time or again, with what it found on its disk. Called before the
      * replica is created.
      *
-     * @param capabilities the capabilities of the machine's release
+     * @param releaseCapabilities the capabilities of the machine's release
      */
-    public void onStarted(int node, Restored restored, int capabilities) {
+    public void onStarted(int node, Restored restored, int releaseCapabilities) {
         if (!ghost.reported()) {
-            family.started(node, restored, capabilities);
+            identities.started(node);
+            capabilities.started(node, releaseCapabilities);
+            ghost.hardState(node, restored.hardState());
+            elections.started(node, restored.hardState().term());
+            log.started(node, restored);
+            votes.durable(node, restored.hardState());
+            promises.started(node);
+            commits.started(node, restored.start());
+            snapshots.started(node, restored.start());
+            applications.started(node);
+            recoveries.started(node, restored.hardState());
+            quorums.started(node);
+            memberships.crashed(node);
+            transfers.onTransferEnded(node);
         }
     }
 
@@ -63,16 +113,18 @@ public final class Oracles {
         int id = EntryTree.NONE;
         for (LogEntry entry : log) {
             id = ghost.tree().add(entry, id);
-            family.commits.commit(node, (int) entry.index(), id);
+            commits.commit(node, (int) entry.index(), id);
         }
         ghost.tree().configure(id, committedConfiguration());
-        family.applications.compare(node, ghost.tree().entry(id), null, state.high(), state.low());
+        applications.compare(node, ghost.tree().entry(id), null, state.high(), state.low());
     }
 
     /** The machine's process has ended. */
     public void onCrashed(int node) {
         if (!ghost.reported()) {
-            family.crashed(node);
+            elections.crashed(node);
+            memberships.crashed(node);
+            transfers.onTransferEnded(node);
         }
     }
 
@@ -83,7 +135,12 @@ public final class Oracles {
      */
     public void onWiped(int node, Member fresh) {
         if (!ghost.reported()) {
-            family.wiped(node, fresh);
+            losses.wiped(node);
+            identities.wiped(node, fresh);
+            votes.wiped(node);
+            quorums.wiped(node);
+            recoveries.wiped(node);
+            snapshots.wiped(node);
         }
     }
 
@@ -93,7 +150,8 @@ public final class Oracles {
      */
     public void onLost(int node, long fromIndex) {
         if (!ghost.reported()) {
-            family.lost(node, fromIndex);
+            losses.lost(node, fromIndex);
+            recoveries.lost(node);
         }
     }
 
@@ -103,7 +161,7 @@ public final class Oracles {
      */
     public void onDamaged(int node) {
         if (!ghost.reported()) {
-            family.losses.damaged(node);
+            losses.damaged(node);
         }
     }
 
@@ -116,7 +174,7 @@ public final class Oracles {
         long term = ghost.hardState(node).term();
         return leader() != 0
                 && !isRecovering(node)
-                && family.elections.term(leader()) == term
+                && elections.term(leader()) == term
                 && ghost.electorate(leader()).index() <= 1
                 && last <= committedIndex()
                 && committedConfiguration().members().stream()
@@ -129,13 +187,13 @@ public final class Oracles {
     /** The whole disk of the machine, which is down, is about to go back to an earlier state. */
     public void onRollback(int node) {
         onDamaged(node);
-        family.votes.rolledBack(node);
-        family.recoveries.rolledBack(node);
+        votes.rolledBack(node);
+        recoveries.rolledBack(node);
     }
 
     /** Whether the machine may yet learn that its disk was rolled back, and then stop voting. */
     public boolean wasRolledBack(int node) {
-        return family.recoveries.wasRolledBack(node);
+        return recoveries.wasRolledBack(node);
     }
 
     /** The node's core emitted an effect, which is about to be carried out. */
@@ -148,34 +206,52 @@ public final class Oracles {
     /** An entry was added to the node's in-memory log. */
     public void onAppended(int node, LogEntry entry) {
         if (!ghost.reported()) {
-            family.appended(node, entry);
+            if (entry.index() <= ghost.logs().last(node)) {
+                truncated(node, entry.index());
+            }
+            boolean leads = elections.leadingTerm(node) != 0;
+            QuorumConfiguration before = ghost.electorate(node);
+            log.appended(node, entry);
+            memberships.appended(node, entry);
+            if (leads && !ghost.reported()) {
+                QuorumConfiguration after = ghost.electorate(node);
+                if (entry.kind() == EntryKind.CONFIGURATION) {
+                    memberships.changed(node, before, after);
+                    capabilities.appended(node, before, after);
+                }
+                memberships.tookIn(node, entry);
+                transfers.appended(node, entry, before);
+            }
         }
     }
 
     /** The node, which leads, appended an entry when its own clock showed {@code localNanos}. */
     public void onLed(int node, LogEntry entry, long localNanos) {
         if (!ghost.reported()) {
-            family.time.onLeaderAppend(node, entry, localNanos);
-            family.promotions.onLeaderAppend(node, entry, localNanos);
+            time.onLeaderAppend(node, entry, localNanos);
+            promotions.onLeaderAppend(node, entry, localNanos);
         }
     }
 
     /** The leader of a term committed up to an index when its own clock showed {@code localNanos}. */
     public void onLeaderCommit(long term, long index, long localNanos) {
-        family.promotions.onLeaderCommit(term, index, localNanos);
+        promotions.onLeaderCommit(term, index, localNanos);
     }
 
     /** The node sends a message. */
     public void onSent(int node, Message message) {
         if (!ghost.reported()) {
-            messages.sent(node, message);
+            identities.onSend(node, message);
+            message.deliverTo(new MessageMonitor(ghost, this, node));
         }
     }
 
     /** A message arrived at the node, which is about to handle it. */
     public void onReceived(int node, Message message) {
         if (!ghost.reported()) {
-            family.received(node, message);
+            recoveries.received(node, message);
+            denials.received(node, message);
+            capabilities.received(node, message);
         }
     }
 
@@ -188,7 +264,7 @@ public final class Oracles {
      * @return whether it is the first application of this index on any node
      */
     public boolean onApplied(int node, LogEntry entry, byte[] result, long digestHigh, long digestLow) {
-        return !ghost.reported() && family.applications.applied(node, entry, result, digestHigh, digestLow);
+        return !ghost.reported() && applications.applied(node, entry, result, digestHigh, digestLow);
     }
 
     /**
@@ -197,28 +273,30 @@ public final class Oracles {
      */
     public void onExecuted(long index, long clientId, long sequence) {
         if (!ghost.reported()) {
-            family.sessions.executed(index, clientId, sequence);
+            sessions.executed(index, clientId, sequence);
         }
     }
 
     /** Reports the size of the node's session table. Called after an entry was applied or a snapshot restored. */
-    public void onSessions(int node, int sessions, long resultBytes, SessionLimits limits) {
+    public void onSessions(int node, int count, long resultBytes, SessionLimits limits) {
         if (!ghost.reported()) {
-            family.sessions.onTableSize(node, sessions, resultBytes, limits);
+            sessions.onTableSize(node, count, resultBytes, limits);
         }
     }
 
     /** A write of the node became durable. */
     public void onDurable(int node) {
         if (!ghost.reported()) {
-            family.durable(node);
+            votes.durable(node, ghost.disks().hardState(node));
+            quorums.durable(node);
+            snapshots.durable(node);
         }
     }
 
     /** A snapshot that the node took itself is durable. */
     public void onSnapshotSaved(int node, SnapshotMeta snapshot) {
         if (!ghost.reported()) {
-            family.snapshots.saved(node, snapshot);
+            snapshots.saved(node, snapshot);
         }
     }
 
@@ -229,7 +307,7 @@ public final class Oracles {
      */
     public void onSnapshotReceived(int node, SnapshotMeta snapshot, boolean sound) {
         if (!ghost.reported()) {
-            family.snapshots.received(node, snapshot, sound);
+            snapshots.received(node, snapshot, sound);
         }
     }
 
@@ -242,7 +320,7 @@ public final class Oracles {
      */
     public void onRestored(int node, SnapshotMeta snapshot, long digestHigh, long digestLow) {
         if (!ghost.reported()) {
-            family.applications.restored(node, snapshot, digestHigh, digestLow);
+            applications.restored(node, snapshot, digestHigh, digestLow);
         }
     }
 
@@ -251,7 +329,7 @@ public final class Oracles {
      * upwards from 0.
      */
     public void readInvoked(int client, long operation) {
-        family.reads.invoked(client, operation);
+        reads.invoked(client, operation);
     }
 
     /** The node answers a linearizable read from a state that has applied the log up to {@code appliedIndex}. */
@@ -262,14 +340,14 @@ public final class Oracles {
     /** The same, where a database may have answered, which can be behind its replica or ahead of it. */
     public void readServed(int node, int client, long operation, long appliedIndex, boolean byDatabase) {
         if (!ghost.reported()) {
-            family.reads.served(node, client, operation, appliedIndex, byDatabase);
+            reads.served(node, client, operation, appliedIndex, byDatabase);
         }
     }
 
     /** The database of the node answers a local read. */
     public void localReadServedByDatabase(int node, long minIndex, long appliedIndex) {
         if (!ghost.reported()) {
-            family.reads.servedLocally(node, minIndex, appliedIndex, true);
+            reads.servedLocally(node, minIndex, appliedIndex, true);
         }
     }
 
@@ -282,60 +360,60 @@ public final class Oracles {
      */
     public void localReadServed(int node, long minIndex, long appliedIndex, long digestHigh, long digestLow) {
         if (!ghost.reported()) {
-            family.reads.servedLocally(node, minIndex, appliedIndex, false);
-            family.applications.shown(node, appliedIndex, digestHigh, digestLow);
+            reads.servedLocally(node, minIndex, appliedIndex, false);
+            applications.shown(node, appliedIndex, digestHigh, digestLow);
         }
     }
 
     /** A client is notified that the entry of this index and term is committed. */
     public void acknowledged(long index, long term) {
         if (!ghost.reported()) {
-            family.quorums.acknowledged(index, term);
+            quorums.acknowledged(index, term);
         }
     }
 
     /** The node's replica is asked for a membership change. */
     public void membershipAsked(int node, MembershipChange change) {
         if (!ghost.reported()) {
-            family.memberships.asked(node, change);
+            memberships.asked(node, change);
         }
     }
 
     /** The node's replica reports the outcome of a membership change. */
     public void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome) {
         if (!ghost.reported()) {
-            family.memberships.answered(node, change, outcome);
+            memberships.answered(node, change, outcome);
         }
     }
 
     /** The highest index any replica has committed. */
     public long committedIndex() {
-        return family.commits.last();
+        return commits.last();
     }
 
     /** The term of that entry; 0 if nothing is committed. */
     public long committedTerm() {
-        return committedIndex() == 0 ? 0 : ghost.tree().term(family.commits.at(committedIndex()));
+        return committedIndex() == 0 ? 0 : ghost.tree().term(commits.at(committedIndex()));
     }
 
     /** The entry at an index from 1 to {@link #committedIndex}. */
     public LogEntry committedEntry(long index) {
-        return ghost.tree().entry(family.commits.at(index));
+        return ghost.tree().entry(commits.at(index));
     }
 
     /** The newest committed configuration; the initial one if there is none yet. */
     public Configuration committedConfiguration() {
-        return family.committedElectorate().configuration();
+        return committedElectorate().configuration();
     }
 
     /** The configuration in force at a committed index. */
     public Configuration configurationAt(long index) {
-        return ghost.tree().electorate(family.commits.at(index)).configuration();
+        return ghost.tree().electorate(commits.at(index)).configuration();
     }
 
     /** The index of the entry that holds the newest committed configuration; 0 if none does. */
     public long committedConfigurationIndex() {
-        return family.committedElectorate().index();
+        return committedElectorate().index();
     }
 
     /** Whether the machine, with its current disk, is in any part of the newest committed configuration. */
@@ -345,7 +423,7 @@ public final class Oracles {
 
     /** Whether the machine has not yet recovered what its disk lost. */
     public boolean isRecovering(int node) {
-        return family.recoveries.isRecovering(node);
+        return recoveries.isRecovering(node);
     }
 
     /** How many entries the node's in-memory log has. */
@@ -359,11 +437,22 @@ public final class Oracles {
 
     /** How many elections were won. */
     public long elections() {
-        return family.elections.elections();
+        return elections.elections();
     }
 
     /** The running leader of the newest term; 0 if there is none. */
     public int leader() {
-        return family.elections.leader();
+        return elections.leader();
+    }
+
+    /** The node's in-memory log is about to lose its entries from this index (inclusive) on. */
+    void truncated(int node, long fromIndex) {
+        commits.truncated(node, fromIndex);
+        promises.truncated(node, fromIndex);
+        quorums.truncated(node, fromIndex);
+    }
+
+    private QuorumConfiguration committedElectorate() {
+        return ghost.tree().electorate(commits.at(commits.last()));
     }
 }

@@ -8,16 +8,17 @@ import java.util.Arrays;
 
 /** The ghost state that all oracles share: the members, all in-memory logs, and what the disks hold. */
 public final class GhostState implements ViolationSink {
-    private final FirstViolation sink;
+    private final ViolationSink sink;
     private final DurableView disks;
     private final MemberRegistry roster;
     private final EntryTree tree;
     private final NodeLogs logs;
     private final HardState[] hardStates;
+    private boolean reported;
 
     public GhostState(DurableView disks, Configuration initial, ViolationSink sink) {
         this.disks = disks;
-        this.sink = new FirstViolation(sink);
+        this.sink = sink;
         roster = new MemberRegistry(disks.nodes());
         tree = new EntryTree(initial, roster);
         logs = new NodeLogs(disks.nodes());
@@ -27,7 +28,10 @@ public final class GhostState implements ViolationSink {
 
     @Override
     public void found(Violated violated) {
-        sink.found(violated);
+        if (!reported) {
+            reported = true;
+            sink.found(violated);
+        }
     }
 
     @Override
@@ -37,7 +41,7 @@ public final class GhostState implements ViolationSink {
 
     /** Whether a violation was reported, after which further checks prove nothing. */
     public boolean reported() {
-        return sink.reported();
+        return reported;
     }
 
     public int nodes() {
