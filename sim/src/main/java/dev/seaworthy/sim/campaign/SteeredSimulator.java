@@ -5,7 +5,7 @@ import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.kernel.KeyedRandom;
-import dev.seaworthy.sim.kernel.LongCounter;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Recipe;
@@ -37,10 +37,10 @@ public final class SteeredSimulator implements Simulator {
     private final List<Tried> tried = new ArrayList<>();
 
     /** For each state, the number of runs that have reached it. */
-    private final LongCounter runsByState = new LongCounter();
+    private final LongMap runsByState = new LongMap();
 
     /** For each seed, how often its recipe has been varied. */
-    private final LongCounter variations = new LongCounter();
+    private final LongMap variations = new LongMap();
 
     private record Tried(long seed, Recipe recipe, long[] states) {}
 
@@ -78,7 +78,7 @@ public final class SteeredSimulator implements Simulator {
         }
         Tried parent = IntStream.range(0, TOURNAMENT)
                 .mapToObj(nth -> tried.get((int) draws.between(0, tried.size() - 1, RandomStream.STEERING, 1, nth, 0)))
-                .max(Comparator.comparingDouble(run -> rarity(run) / (1 + variations.count(run.seed()))))
+                .max(Comparator.comparingDouble(run -> rarity(run) / (1 + variations.get(run.seed()))))
                 .orElseThrow();
         variations.increment(parent.seed());
         return parent.recipe().vary(seed);
@@ -88,7 +88,7 @@ public final class SteeredSimulator implements Simulator {
     private double rarity(Tried run) {
         double sum = 0;
         for (long state : run.states()) {
-            sum += 1.0 / runsByState.count(state);
+            sum += 1.0 / runsByState.get(state);
         }
         return sum;
     }

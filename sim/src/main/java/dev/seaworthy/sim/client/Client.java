@@ -73,11 +73,6 @@ public final class Client implements SimClient {
     private boolean followedHint;
     private long invokedAt;
 
-    /** A client with sessions. */
-    Client(int number, ClientTiming timing, Script script, long healNanos, ClientWorld world, HistoryRecorder history) {
-        this(number, timing, script, healNanos, world, history, true);
-    }
-
     Client(
             int number,
             ClientTiming timing,

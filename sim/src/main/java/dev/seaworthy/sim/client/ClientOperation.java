@@ -45,10 +45,19 @@ public interface ClientOperation {
     String function();
 
     /** The key, in terms of the checker's model; null if the model has no keys. */
-    String key();
+    default String key() {
+        return null;
+    }
 
     /** The argument, in terms of the checker's model. */
-    Object input();
+    default Object input() {
+        return null;
+    }
+
+    /** Its function, key and input in words. */
+    default String inHistory() {
+        return function() + (key() == null ? "" : " " + key()) + (input() == null ? "" : " " + input());
+    }
 
     /**
      * Converts an answer to the terms of the checker's model.

@@ -8,7 +8,9 @@ import java.util.List;
 
 /** All clients of a run, numbered from 1. Not thread safe. */
 public final class Clients {
-    private final SimClient[] clients;
+    /** In the order of their numbers, which begin at 1. */
+    private final List<SimClient> clients = new ArrayList<>();
+
     private final List<Script> scripts = new ArrayList<>();
 
     /** Creates the clients of a scenario, which {@link #start} starts. */
@@ -16,22 +18,20 @@ public final class Clients {
         WorkloadSpec spec = scenario.workload();
         ClientTiming timing =
                 new ClientTiming(spec, scenario.nodes(), subject.closingOperations(spec), draws, scenario.operations());
-        clients = new SimClient[spec.clients() + 1];
-        for (int number = 1; number < clients.length; number++) {
+        for (int number = 1; number <= spec.clients(); number++) {
             Script script = subject.script(number, spec, draws);
             scripts.add(script);
-            clients[number] = subject.usesClientLibrary() && scenario.sessions() != null
+            SimClient client = subject.usesClientLibrary() && scenario.sessions() != null
                     ? new LibraryClient(number, timing, script, scenario, world, history)
                     : new Client(
                             number, timing, script, scenario.healNanos(), world, history, scenario.sessions() != null);
+            clients.add(client);
         }
     }
 
     /** Starts every client. */
     public void start(long now) {
-        for (int number = 1; number < clients.length; number++) {
-            clients[number].start(now);
-        }
+        clients.forEach(client -> client.start(now));
     }
 
     /** Passes an event of the state machine to every client's script. */
@@ -40,20 +40,15 @@ public final class Clients {
     }
 
     public SimClient client(int number) {
-        return clients[number];
+        return clients.get(number - 1);
     }
 
     public int size() {
-        return clients.length - 1;
+        return clients.size();
     }
 
     /** Whether every client has completed all its operations. */
     public boolean areDone() {
-        for (int number = 1; number < clients.length; number++) {
-            if (!clients[number].isDone()) {
-                return false;
-            }
-        }
-        return true;
+        return clients.stream().allMatch(SimClient::isDone);
     }
 }

@@ -17,14 +17,17 @@ import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Records the invocation and completion of every client operation, in one total order of events, and judges the history
@@ -74,7 +77,9 @@ public final class HistoryRecorder {
     /** By session and sequence, the operations of clients that choose their sequences freely. */
     private final TreeMap<Long, TreeMap<Long, Long>> numbered = new TreeMap<>();
 
-    private long[][] executedAt = new long[8][];
+    /** By client and operation, the index of the entry that executed it. */
+    private final Map<Integer, LongMap> executedAt = new TreeMap<>();
+
     private long events;
     private long clients;
     private long unknown;
@@ -234,17 +239,7 @@ public final class HistoryRecorder {
 
     /** The entry at this index executed the command of a client's operation. */
     private void executedBy(long index, int client, long number) {
-        int operation = Math.toIntExact(number);
-        if (client >= executedAt.length) {
-            executedAt = Arrays.copyOf(executedAt, 2 * client);
-        }
-        long[] ofClient = executedAt[client];
-        if (ofClient == null || operation >= ofClient.length) {
-            int capacity = Math.max(16, 2 * operation);
-            ofClient = ofClient == null ? new long[capacity] : Arrays.copyOf(ofClient, capacity);
-            executedAt[client] = ofClient;
-        }
-        ofClient[operation] = index;
+        executedAt.computeIfAbsent(client, first -> new LongMap()).put(number, index);
     }
 
     /**
@@ -320,10 +315,7 @@ public final class HistoryRecorder {
 
     /** On one line, whatever the arguments hold. */
     private static String describe(ClientOperation operation) {
-        String describe = operation.function()
-                + (operation.key() == null ? "" : " " + operation.key())
-                + (operation.input() == null ? "" : " " + operation.input());
-        String line = describe.replaceAll("\\s+", " ");
+        String line = operation.inHistory().replaceAll("\\s+", " ");
         return line.length() <= DESCRIPTION_CHARS_MAX ? line : line.substring(0, DESCRIPTION_CHARS_MAX - 1) + "…";
     }
 
@@ -365,12 +357,9 @@ public final class HistoryRecorder {
     /** The history so far, in terms of the checker's model; operations that have not ended have an unknown outcome. */
     public History history() {
         List<Operation> typed = new ArrayList<>(operations.size());
-        for (int i = 0; i < operations.size(); i++) {
+        for (int i : numbers()) {
             Recorded recorded = operations.get(i);
             ClientOperation operation = recorded.operation;
-            if (operation.isAboutAll()) {
-                continue;
-            }
             typed.add(new Operation(
                     typed.size(),
                     recorded.process,
@@ -387,25 +376,15 @@ public final class HistoryRecorder {
 
     /** For each operation of {@link #history}, by index, its number in this recorder. */
     public int[] numbers() {
-        int[] numbers = new int[operations.size()];
-        int count = 0;
-        for (int i = 0; i < numbers.length; i++) {
-            if (!operations.get(i).operation.isAboutAll()) {
-                numbers[count++] = i;
-            }
-        }
-        return Arrays.copyOf(numbers, count);
+        return IntStream.range(0, operations.size())
+                .filter(i -> !operations.get(i).operation.isAboutAll())
+                .toArray();
     }
 
     private Witness witness() {
-        long[] positions = new long[operations.size()];
-        int count = 0;
-        for (Recorded recorded : operations) {
-            if (!recorded.operation.isAboutAll()) {
-                positions[count++] = position(recorded);
-            }
-        }
-        return new Witness(Arrays.copyOf(positions, count));
+        return new Witness(IntStream.of(numbers())
+                .mapToLong(i -> position(operations.get(i)))
+                .toArray());
     }
 
     /** The operation's position in the log's order; {@link Witness#ABSENT} if it has none. */
@@ -424,16 +403,13 @@ public final class HistoryRecorder {
     }
 
     private long executedAt(ClientOperation operation) {
-        long[] ofClient = operation.client() < executedAt.length ? executedAt[operation.client()] : null;
-        return ofClient == null || operation.number() >= ofClient.length ? 0 : ofClient[(int) operation.number()];
+        LongMap ofClient = executedAt.get(operation.client());
+        return ofClient == null ? 0 : ofClient.get(operation.number());
     }
 
     /** The number of operations that were given up or never ended. */
     private long unknownOperations() {
-        long open = 0;
-        for (Recorded recorded : operations) {
-            open += recorded.outcome == Outcome.INFO ? 1 : 0;
-        }
+        long open = operations.stream().filter(it -> it.outcome == Outcome.INFO).count();
         return Math.max(open, unknown);
     }
 

@@ -34,16 +34,6 @@ record SessionOpening(int client, long number) implements ClientOperation {
     }
 
     @Override
-    public String key() {
-        return null;
-    }
-
-    @Override
-    public Object input() {
-        return null;
-    }
-
-    @Override
     public Object output(Object answer) {
         return null;
     }

@@ -43,16 +43,6 @@ record SpecialOperation(int client, long number, ClientRequest.Kind request, KvC
     }
 
     @Override
-    public String key() {
-        return null;
-    }
-
-    @Override
-    public Object input() {
-        return null;
-    }
-
-    @Override
     public Object output(Object answer) {
         throw new IllegalStateException(this + " is not part of the history");
     }

@@ -2,7 +2,7 @@ package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.kernel.KeyedRandom;
-import dev.seaworthy.sim.kernel.LongCounter;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.Fault;
@@ -34,7 +34,7 @@ public final class DiskLatencyModel {
     private final long[] lastDoneNanos;
     private final long[] lastReadNanos;
     private final TreeMap<Integer, Slowness> slownesses = new TreeMap<>();
-    private final LongCounter occurrences = new LongCounter();
+    private final LongMap occurrences = new LongMap();
 
     /** Creates the disk times of a scenario, with no active fault. */
     public DiskLatencyModel(Scenario scenario, KeyedRandom draws) {
@@ -80,7 +80,7 @@ public final class DiskLatencyModel {
      * @param identity 64 bits that identify the batch
      */
     public long doneNanos(long nowNanos, int node, long identity) {
-        long key = (long) occurrences.increment(Digest.mix(identity + Digest.mix(node))) << OCCURRENCE_SHIFT;
+        long key = occurrences.increment(Digest.mix(identity + Digest.mix(node))) << OCCURRENCE_SHIFT;
         long takes = spec.syncMinNanos()
                 + draws.exponential(spec.syncMeanNanos(), RandomStream.DISK, node, identity, key | BASE);
         lastDoneNanos[node] = Math.max(lastDoneNanos[node], nowNanos + takes + slownessNanos(node, identity, key));

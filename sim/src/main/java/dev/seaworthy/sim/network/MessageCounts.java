@@ -16,26 +16,6 @@ public final class MessageCounts {
 
     MessageCounts() {}
 
-    /** Lost by chance. */
-    public long lost() {
-        return lost;
-    }
-
-    /** Delivered twice. */
-    public long duplicated() {
-        return duplicated;
-    }
-
-    /** Sent over a link that was cut. */
-    public long cut() {
-        return cut;
-    }
-
-    /** Dropped by a bandwidth-limited link whose queue was too long. */
-    public long dropped() {
-        return dropped;
-    }
-
     /** Counts a frame that arrived damaged. */
     public void metDamage() {
         damaged++;

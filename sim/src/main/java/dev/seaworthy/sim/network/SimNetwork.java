@@ -4,7 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.event.MessageEvent.Fate;
 import dev.seaworthy.sim.event.MessageEvent.Routed;
 import dev.seaworthy.sim.kernel.KeyedRandom;
-import dev.seaworthy.sim.kernel.LongCounter;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -12,6 +12,8 @@ import dev.seaworthy.sim.scenario.NetworkSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Decides the fate of each message: whether it is lost, how often it arrives, and when.
@@ -44,9 +46,12 @@ public final class SimNetwork {
     private final int nodes;
     private final int endpoints;
     private final long electionTimeoutMaxNanos;
-    private final CutLinks cuts;
+
+    /** By fault. */
+    private final Map<Integer, Partition> partitions = new TreeMap<>();
+
     private final List<NetworkFaultBurst> storms = new ArrayList<>();
-    private final LongCounter occurrences = new LongCounter();
+    private final LongMap occurrences = new LongMap();
     private final long[] lastDeliveryNanos;
     private final long toleratedNanos;
     private long stalledUntilNanos = Long.MIN_VALUE;
@@ -54,7 +59,10 @@ public final class SimNetwork {
     private final long staleNanosMax;
     private final long tailEndNanos;
     private final BandwidthLimits bandwidthLimits;
-    private final Connections connections;
+
+    /** By endpoint, how often its connections were reset; at 0, how often all were. */
+    private final int[] resets;
+
     private final long[] deliveryNanos = new long[DELIVERIES_MAX];
     private final boolean[] damaged = new boolean[DELIVERIES_MAX];
     private final MessageCounts counts = new MessageCounts();
@@ -70,7 +78,6 @@ public final class SimNetwork {
         this.endpoints =
                 nodes + scenario.workload().clients() + 1 + scenario.workload().watcherCount();
         this.electionTimeoutMaxNanos = scenario.limits().electionTimeoutMaxNanos();
-        this.cuts = new CutLinks(endpoints);
         this.lastDeliveryNanos = new long[(endpoints + 1) * (endpoints + 1)];
 
         this.healNanos = scenario.healNanos();
@@ -81,7 +88,7 @@ public final class SimNetwork {
                 scenario.limits().electionTimeoutMinNanos() - scenario.limits().heartbeatNanos();
         this.tailEndNanos = spec.inOrder() && spec.tailNanos() > toleratedNanos ? healNanos : Long.MAX_VALUE;
         this.bandwidthLimits = new BandwidthLimits(endpoints);
-        this.connections = new Connections(endpoints);
+        this.resets = new int[endpoints + 1];
     }
 
     /**
@@ -116,13 +123,13 @@ public final class SimNetwork {
                     "the network cannot begin fault " + fault.id() + ", " + fault.kind() + " at node " + node);
         }
         boolean isOn = fault.kind() == FaultKind.PARTITION
-                ? !cuts.begin(fault.id(), Partition.of(fault, node, nodes, draws))
+                ? partitions.putIfAbsent(fault.id(), Partition.of(fault, node, nodes, draws)) != null
                 : storms.stream().anyMatch(storm -> storm.faultId() == fault.id());
         if (isOn) {
             throw new IllegalStateException("fault " + fault.id() + " is on already");
         }
         if (fault.kind() == FaultKind.RESET) {
-            connections.reset(node);
+            resets[node]++;
         }
         if (fault.kind() != FaultKind.PARTITION) {
             long endNanos = Math.min(nowNanos + fault.forNanos(), healNanos);
@@ -132,19 +139,21 @@ public final class SimNetwork {
 
     /** Ends a partition or storm; has no effect if it is not active. */
     public void end(Fault fault) {
-        cuts.end(fault.id());
+        partitions.remove(fault.id());
         storms.removeIf(storm -> storm.faultId() == fault.id());
     }
 
     /** Ends every partition and storm. Losses, duplicates and delays that the scenario has without faults continue. */
     public void endAll() {
-        cuts.endAll();
+        partitions.clear();
         storms.clear();
     }
 
     /** Whether the link from one endpoint to another is currently cut. */
     public boolean isCut(int from, int to) {
-        return cuts.isCut(from, to);
+        return from != to
+                && !partitions.isEmpty()
+                && partitions.values().stream().anyMatch(it -> it.cuts(from, to));
     }
 
     /** Whether a fault may delay a message that is sent now, even beyond its own end. */
@@ -177,7 +186,7 @@ public final class SimNetwork {
         long link = link(from, to);
         // Counted even if the message does not arrive, so that a fault does not change the draws of later messages.
         long occurrence = occurrences.increment(Digest.mix(identity + Digest.mix(link)));
-        if (cuts.isCut(from, to)) {
+        if (isCut(from, to)) {
             counts.cut++;
             return 0;
         }
@@ -267,7 +276,7 @@ public final class SimNetwork {
 
     /** The number of a link's current connection; a {@link FaultKind#RESET} of the link changes it. */
     public int connection(int from, int to) {
-        return connections.of(from, to);
+        return resets[0] + resets[from] + resets[to];
     }
 
     /** Counts a message that was lost because its connection had been reset. */
@@ -297,8 +306,7 @@ public final class SimNetwork {
             delay += stormDelay(storms.get(i), from, to, identity, key);
         }
         long at = nowNanos + delay;
-        for (int i = 0; i < storms.size(); i++) {
-            NetworkFaultBurst storm = storms.get(i);
+        for (NetworkFaultBurst storm : storms) {
             if (storm.kind() == FaultKind.CLOG && storm.affects(from, to)) {
                 counts.clogged++;
                 at = Math.max(at, storm.endNanos() + delay);
@@ -326,8 +334,7 @@ public final class SimNetwork {
     /** The probability, in parts per million, that at least one of several independent causes affects a message. */
     private int stormPpm(FaultKind kind, int withoutFaultsPpm, int from, int to) {
         long spared = (long) KeyedRandom.CERTAIN_PPM - withoutFaultsPpm;
-        for (int i = 0; i < storms.size(); i++) {
-            NetworkFaultBurst storm = storms.get(i);
+        for (NetworkFaultBurst storm : storms) {
             if (storm.kind() == kind && storm.affects(from, to)) {
                 spared = spared * (KeyedRandom.CERTAIN_PPM - storm.ppm()) / KeyedRandom.CERTAIN_PPM;
             }

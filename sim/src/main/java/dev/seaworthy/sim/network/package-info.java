@@ -2,8 +2,7 @@
  * The simulated network: it decides whether, when and how often a message arrives.
  *
  * <p>Start with {@link dev.seaworthy.sim.network.SimNetwork}, which is called once per message.
- * {@link dev.seaworthy.sim.network.Partition} determines which links a partition cuts,
- * {@link dev.seaworthy.sim.network.CutLinks} counts the partitions that cut each link,
+ * {@link dev.seaworthy.sim.network.Partition} determines which links a partition cuts, and
  * {@link dev.seaworthy.sim.network.NetworkFaultBurst} is a period in which more messages are lost, duplicated or
  * delayed.
  *

@@ -12,6 +12,8 @@ import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks State Machine Safety (§5.4.3), as far as it concerns application: every replica applies the committed entries
@@ -23,8 +25,6 @@ final class ApplyOracle {
 
     static final String SNAPSHOT_IS_REPLAY = "SnapshotIsReplay";
 
-    private static final int INITIAL_CAPACITY = 16;
-
     private final GhostState ghost;
     private final EntryTree tree;
     private final CommitOracle commits;
@@ -33,13 +33,11 @@ final class ApplyOracle {
     /** By node, the index of the snapshot from which its state stems; 0 if it has applied every entry. */
     private final long[] restoredIndexes;
 
-    /** By index, the same for the node that applied it first. */
-    private long[] firstRestoredIndexes = new long[INITIAL_CAPACITY];
+    /** By index. */
+    private final Map<Long, FirstApplication> firsts = new TreeMap<>();
 
-    private byte[][] results = new byte[INITIAL_CAPACITY][];
-    private long[] digestsHigh = new long[INITIAL_CAPACITY];
-    private long[] digestsLow = new long[INITIAL_CAPACITY];
-    private int[] firstAppliedBy = new int[INITIAL_CAPACITY];
+    /** The node that applied an entry first, the index of the snapshot that it had restored, and the outcome. */
+    private record FirstApplication(int node, long restoredIndex, byte[] result, long digestHigh, long digestLow) {}
 
     ApplyOracle(GhostState ghost, CommitOracle commits) {
         this.ghost = ghost;
@@ -86,10 +84,10 @@ final class ApplyOracle {
     }
 
     private void compareState(int node, long index, long digestHigh, long digestLow, String what) {
-        int at = index < firstAppliedBy.length ? (int) index : 0;
-        if (firstAppliedBy[at] == 0) {
+        FirstApplication first = firsts.get(index);
+        if (first == null) {
             ghost.report(SNAPSHOT_IS_REPLAY, "STATE_AHEAD", node(node), " ", what, ", which no replica has applied");
-        } else if (digestsHigh[at] != digestHigh || digestsLow[at] != digestLow) {
+        } else if (first.digestHigh() != digestHigh || first.digestLow() != digestLow) {
             ghost.report(
                     SNAPSHOT_IS_REPLAY,
                     "SNAPSHOT_IS_NO_REPLAY",
@@ -97,7 +95,7 @@ final class ApplyOracle {
                     " ",
                     what,
                     ", but its state differs from the one that ",
-                    node(firstAppliedBy[at]),
+                    node(first.node()),
                     " reached by applying every entry",
                     ghost.difference());
         }
@@ -150,17 +148,13 @@ final class ApplyOracle {
     }
 
     boolean compare(int node, LogEntry entry, byte[] result, long digestHigh, long digestLow) {
-        int index = (int) entry.index();
-        reserve(index);
-        if (firstAppliedBy[index] == 0) {
-            firstAppliedBy[index] = node;
-            firstRestoredIndexes[index] = restoredIndexes[node];
-            results[index] = result;
-            digestsHigh[index] = digestHigh;
-            digestsLow[index] = digestLow;
+        long index = entry.index();
+        FirstApplication first = firsts.get(index);
+        if (first == null) {
+            firsts.put(index, new FirstApplication(node, restoredIndexes[node], result, digestHigh, digestLow));
             return true;
         }
-        if (!Arrays.equals(results[index], result)) {
+        if (!Arrays.equals(first.result(), result)) {
             ghost.report(
                     STATE_MACHINE_SAFETY,
                     "ANSWERS_DIFFER",
@@ -172,11 +166,11 @@ final class ApplyOracle {
                     " answered ",
                     EntryFormatter.answer(result),
                     ", but ",
-                    before(node, index),
+                    before(node, first),
                     " answered ",
-                    EntryFormatter.answer(results[index]));
+                    EntryFormatter.answer(first.result()));
         }
-        if (digestsHigh[index] != digestHigh || digestsLow[index] != digestLow) {
+        if (first.digestHigh() != digestHigh || first.digestLow() != digestLow) {
             ghost.report(
                     STATE_MACHINE_SAFETY,
                     "STATES_DIFFER",
@@ -190,31 +184,32 @@ final class ApplyOracle {
                     "'s state has digest ",
                     hex(digestHigh, digestLow),
                     ", ",
-                    (node == firstAppliedBy[index] ? "" : "that of "),
-                    before(node, index),
+                    (node == first.node() ? "" : "that of "),
+                    before(node, first),
                     " has ",
-                    hex(digestsHigh[index], digestsLow[index]),
+                    hex(first.digestHigh(), first.digestLow()),
                     ghost.difference());
         }
         return false;
     }
 
     /** Equal snapshots can hide a field that they omit, so a restore on one side only is the first suspect. */
-    private Sentence differs(int node, int index) {
+    private Sentence differs(int node, long index) {
+        FirstApplication first = firsts.get(index);
         long own = restoredIndexes[node];
-        long other = firstRestoredIndexes[index];
+        long other = first.restoredIndex();
         return own == other
                 ? sameEntries(node, index)
                 : Sentence.of(
-                        node(own > other ? node : firstAppliedBy[index]),
+                        node(own > other ? node : first.node()),
                         " was restored from the snapshot of ",
                         index(Math.max(own, other)),
                         ", so snapshot or restore may omit a field: ",
                         sameEntries(node, index));
     }
 
-    private Sentence sameEntries(int node, int index) {
-        int first = firstAppliedBy[index];
+    private Sentence sameEntries(int node, long index) {
+        int first = firsts.get(index).node();
         return node == first
                 ? Sentence.of(node(node), " applied the entries up to ", index(index), " again, and this time it")
                 : Sentence.of(
@@ -228,23 +223,12 @@ final class ApplyOracle {
     }
 
     /** The node that applied the index first, as the other side of a comparison. */
-    private String before(int node, int index) {
-        return node == firstAppliedBy[index] ? "the first time it" : "n" + firstAppliedBy[index];
+    private static String before(int node, FirstApplication first) {
+        return node == first.node() ? "the first time it" : "n" + first.node();
     }
 
     private static String hex(long high, long low) {
         HexFormat format = HexFormat.of();
         return format.toHexDigits(high) + format.toHexDigits(low);
-    }
-
-    private void reserve(int index) {
-        if (index >= firstAppliedBy.length) {
-            int capacity = 2 * index;
-            results = Arrays.copyOf(results, capacity);
-            digestsHigh = Arrays.copyOf(digestsHigh, capacity);
-            digestsLow = Arrays.copyOf(digestsLow, capacity);
-            firstAppliedBy = Arrays.copyOf(firstAppliedBy, capacity);
-            firstRestoredIndexes = Arrays.copyOf(firstRestoredIndexes, firstAppliedBy.length);
-        }
     }
 }

@@ -2,7 +2,7 @@ package dev.seaworthy.sim.oracle;
 
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /**
  * Tracks the entries that members held and lost to injected faults, through no fault of their own. As long as a leader
@@ -100,20 +100,12 @@ final class DataLossTracker {
     }
 
     private void remember(int node, long covered, long firstIndex, long incarnation) {
-        int[] entries = new int[16];
-        int count = 0;
-        for (long index = firstIndex; ; index++) {
-            long term = ghost.disks().termAt(node, index);
-            if (term == 0) {
-                break;
-            }
-            if (count == entries.length) {
-                entries = Arrays.copyOf(entries, 2 * count);
-            }
-            entries[count++] = ghost.tree().find(index, term);
-        }
+        int[] entries = LongStream.iterate(
+                        firstIndex, index -> ghost.disks().termAt(node, index) != 0, index -> index + 1)
+                .mapToInt(index -> ghost.tree().find(index, ghost.disks().termAt(node, index)))
+                .toArray();
         int member = ghost.roster().numberOn(node);
-        newest[member] = new Loss(covered, firstIndex, Arrays.copyOf(entries, count), incarnation, newest[member]);
+        newest[member] = new Loss(covered, firstIndex, entries, incarnation, newest[member]);
         members |= 1L << member;
     }
 }

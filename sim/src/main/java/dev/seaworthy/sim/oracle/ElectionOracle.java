@@ -5,8 +5,8 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
 import dev.seaworthy.sim.oracle.ghost.QuorumConfiguration;
 
 /**

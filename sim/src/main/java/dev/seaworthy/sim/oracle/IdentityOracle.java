@@ -11,14 +11,8 @@ import dev.seaworthy.sim.oracle.ghost.GhostState;
  * Checks that no node sends messages as another member: neither as a member of another node nor, after its disk was
  * replaced, as the member it was with the old disk. The new disk does not hold what the old member promised.
  */
-final class IdentityOracle {
+record IdentityOracle(GhostState ghost) {
     static final String IDENTITY = "Identity";
-
-    private final GhostState ghost;
-
-    IdentityOracle(GhostState ghost) {
-        this.ghost = ghost;
-    }
 
     /** The machine starts as the member that its disk names. */
     void started(int node) {

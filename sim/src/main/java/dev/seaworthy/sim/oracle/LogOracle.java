@@ -9,9 +9,9 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
 import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import java.util.Arrays;
 

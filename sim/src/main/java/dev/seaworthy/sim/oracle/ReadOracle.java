@@ -5,7 +5,8 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks that reads see everything committed before they were invoked (thesis §6.4), whichever node answers them, and
@@ -21,47 +22,38 @@ final class ReadOracle {
     static final String LEASE = "Lease";
     static final String MIN_INDEX = "MinIndex";
 
-    private static final int INITIAL_CLIENTS = 16;
-
     private final GhostState ghost;
     private final ElectionOracle elections;
     private final CommitOracle commits;
     private final ApplyOracle applications;
-    private long[] operations = new long[INITIAL_CLIENTS];
-    private long[] floors = new long[INITIAL_CLIENTS];
-    private long[] termFloors = new long[INITIAL_CLIENTS];
+    /** By client, its newest read. */
+    private final Map<Integer, Read> reads = new TreeMap<>();
+
+    /** A read, with the highest committed index and the newest term with a leader when it was first requested. */
+    private record Read(long operation, long committedIndex, long ledTerm) {}
 
     ReadOracle(GhostState ghost, ElectionOracle elections, CommitOracle commits, ApplyOracle applications) {
         this.ghost = ghost;
         this.elections = elections;
         this.commits = commits;
         this.applications = applications;
-        Arrays.fill(operations, -1);
     }
 
     /** The client requests a read, for the first time or again. Only the first request of an operation counts. */
     void invoked(int client, long operation) {
-        if (client >= operations.length) {
-            int before = operations.length;
-            operations = Arrays.copyOf(operations, 2 * client);
-            floors = Arrays.copyOf(floors, 2 * client);
-            termFloors = Arrays.copyOf(termFloors, 2 * client);
-            Arrays.fill(operations, before, operations.length, -1);
-        }
-        if (operations[client] != operation) {
-            operations[client] = operation;
-            floors[client] = commits.last();
-            termFloors[client] = elections.newestLedTerm();
+        if (!reads.containsKey(client) || reads.get(client).operation() != operation) {
+            reads.put(client, new Read(operation, commits.last(), elections.newestLedTerm()));
         }
     }
 
     /** A node answers a read. Ignores answers to reads for which the client no longer waits. */
     void served(int node, int client, long operation, long appliedIndex, boolean byDatabase) {
-        if (client >= operations.length || operations[client] != operation) {
+        Read read = reads.get(client);
+        if (read == null || read.operation() != operation) {
             return;
         }
         checkApplied(node, appliedIndex, byDatabase, READ_INDEX);
-        if (appliedIndex < floors[client]) {
+        if (appliedIndex < read.committedIndex()) {
             ghost.report(
                     READ_INDEX,
                     "STALE_READ",
@@ -71,9 +63,9 @@ final class ReadOracle {
                     " from a state ",
                     (appliedIndex == 0 ? "before any entry was applied" : "of index " + appliedIndex),
                     ", although ",
-                    index(floors[client]),
+                    index(read.committedIndex()),
                     " was committed before the client asked");
-        } else if (elections.term(node) < termFloors[client]) {
+        } else if (elections.term(node) < read.ledTerm()) {
             ghost.report(
                     LEASE,
                     "READ_OF_OLD_LEADER",
@@ -83,7 +75,7 @@ final class ReadOracle {
                     " in ",
                     term(elections.term(node)),
                     ", although ",
-                    term(termFloors[client]),
+                    term(read.ledTerm()),
                     " had a leader before the client asked");
         }
     }

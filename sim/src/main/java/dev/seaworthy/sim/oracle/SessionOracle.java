@@ -4,8 +4,10 @@ import static dev.seaworthy.sim.event.Sentence.index;
 import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks that commands take effect exactly once: of all log entries that carry the same command of the same client, at
@@ -16,12 +18,9 @@ final class SessionOracle {
     static final String EXACTLY_ONCE = "ExactlyOnce";
     static final String SESSIONS_BOUNDED = "SessionsBounded";
 
-    private static final int SEQUENCE_BITS = 40;
-
     private final GhostState ghost;
-    private final LongMap numberOfClient = new LongMap();
-    private final LongMap indexOfCommand = new LongMap();
-    private long clients;
+    /** By client and sequence, the index that executed a command. */
+    private final Map<Long, LongMap> executions = new TreeMap<>();
 
     SessionOracle(GhostState ghost) {
         this.ghost = ghost;
@@ -29,8 +28,8 @@ final class SessionOracle {
 
     /** The entry at this index executed the command. Called once per index. */
     void executed(long index, long clientId, long sequence) {
-        long command = numberOf(clientId) << SEQUENCE_BITS | sequence;
-        long before = indexOfCommand.get(command);
+        LongMap indexOfCommand = executions.computeIfAbsent(clientId, id -> new LongMap());
+        long before = indexOfCommand.get(sequence);
         if (before != 0 && before != index) {
             ghost.report(
                     EXACTLY_ONCE,
@@ -44,7 +43,7 @@ final class SessionOracle {
                     " and again at ",
                     index(index));
         }
-        indexOfCommand.put(command, index);
+        indexOfCommand.put(sequence, index);
     }
 
     /** Reports the size of the node's session table. */
@@ -64,14 +63,5 @@ final class SessionOracle {
                     limits.resultBytesMax(),
                     " bytes are allowed");
         }
-    }
-
-    private long numberOf(long clientId) {
-        long number = numberOfClient.get(clientId);
-        if (number == 0) {
-            number = ++clients;
-            numberOfClient.put(clientId, number);
-        }
-        return number;
     }
 }

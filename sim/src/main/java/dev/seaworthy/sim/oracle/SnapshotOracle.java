@@ -10,10 +10,9 @@ import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
 import dev.seaworthy.sim.oracle.ghost.QuorumConfiguration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks that snapshots are what they claim to be (§7): taken at a committed entry, with that entry's term and time and
@@ -26,10 +25,9 @@ final class SnapshotOracle {
     private final GhostState ghost;
     private final CommitOracle commits;
     private final ApplyOracle applications;
-    /** By index: the number, from 1, of the first snapshot seen for it. */
-    private final LongMap firstOfIndex = new LongMap();
+    /** By index, the first snapshot that was seen. */
+    private final Map<Long, SnapshotMeta> firsts = new TreeMap<>();
 
-    private final List<SnapshotMeta> firsts = new ArrayList<>();
     private final SnapshotMeta[] saved;
     private final SnapshotMeta[] received;
     /** Per node, the snapshot from which its in-memory log starts; null if there is none. */
@@ -219,11 +217,8 @@ final class SnapshotOracle {
                     tree.entry(entry).timeNanos(),
                     " ns");
         }
-        long number = firstOfIndex.get(last.index());
-        if (number == 0) {
-            firsts.add(snapshot);
-            firstOfIndex.put(last.index(), firsts.size());
-        } else if (!firsts.get((int) number - 1).equals(snapshot)) {
+        SnapshotMeta first = firsts.computeIfAbsent(last.index(), index -> snapshot);
+        if (!first.equals(snapshot)) {
             ghost.report(
                     SNAPSHOT,
                     "CONTENTS_DIFFER",
@@ -231,7 +226,7 @@ final class SnapshotOracle {
                     " whose content differs from the first snapshot of that index: ",
                     content(snapshot),
                     " instead of ",
-                    content(firsts.get((int) number - 1)),
+                    content(first),
                     ghost.difference());
         }
     }

@@ -5,8 +5,8 @@ import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.util.Arrays;
 import java.util.stream.LongStream;

@@ -86,15 +86,7 @@ record UserOperation(int client, long number, boolean local, Call call) implemen
 
     @Override
     public String describe() {
-        StringBuilder text = new StringBuilder(local ? "local " : "");
-        text.append(call.function());
-        if (call.key() != null) {
-            text.append(' ').append(call.key());
-        }
-        if (call.input() != null) {
-            text.append(' ').append(call.input());
-        }
-        return text.toString();
+        return (local ? "local " : "") + inHistory();
     }
 
     @Override

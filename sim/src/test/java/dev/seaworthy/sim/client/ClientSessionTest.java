@@ -114,7 +114,8 @@ class ClientSessionTest {
         history = new HistoryRecorder(new LogReplay(this::note), draws, Budget.SMALL, this::note);
         WorkloadSpec spec = new WorkloadSpec(1, operations, 1, 0, 50_000, 0, 100, 1_000, GIVE_UP);
         ClientTiming timing = new ClientTiming(spec, 3, new StoreSubject().closingOperations(spec), draws, null);
-        Client client = new Client(1, timing, new StoreScript(1, spec, 0, draws), 1_000_000, world, history);
+        Client client = new Client(
+                1, timing, new StoreScript(1, spec, 0, draws), 1_000_000, world, history, /* usesSessions= */ true);
         client.start(0);
         return client;
     }

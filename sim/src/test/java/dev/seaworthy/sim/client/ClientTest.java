@@ -346,7 +346,8 @@ class ClientTest {
         KeyedRandom draws = new KeyedRandom(seed);
         history = new HistoryRecorder(new LogReplay(this::note), draws, Budget.SMALL, this::note);
         ClientTiming timing = new ClientTiming(spec, NODES, new StoreSubject().closingOperations(spec), draws, null);
-        Client client = new Client(1, timing, new StoreScript(1, spec, 0, draws), healNanos, world, history);
+        Client client = new Client(
+                1, timing, new StoreScript(1, spec, 0, draws), healNanos, world, history, /* usesSessions= */ true);
         client.start(0);
         return client;
     }

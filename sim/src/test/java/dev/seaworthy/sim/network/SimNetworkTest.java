@@ -37,11 +37,7 @@ class SimNetworkTest {
             sum += delay;
         }
         assertEquals(500_000.0, (double) sum / MESSAGES, 10_000);
-        assertEquals(
-                0,
-                network.counts().lost()
-                        + network.counts().duplicated()
-                        + network.counts().cut());
+        assertEquals(0, network.counts().lost + network.counts().duplicated + network.counts().cut);
     }
 
     @Test
@@ -52,8 +48,8 @@ class SimNetworkTest {
             int arrivals = network.route(0, 1, 2, i, 100);
             late += arrivals > 0 && network.deliveryNanos(0) > 30_000_000 ? 1 : 0;
         }
-        assertEquals(MESSAGES * 0.05, (double) network.counts().lost(), MESSAGES * 0.01);
-        assertEquals(MESSAGES * 0.95 * 0.05, (double) network.counts().duplicated(), MESSAGES * 0.01);
+        assertEquals(MESSAGES * 0.05, (double) network.counts().lost, MESSAGES * 0.01);
+        assertEquals(MESSAGES * 0.95 * 0.05, (double) network.counts().duplicated, MESSAGES * 0.01);
         assertEquals(MESSAGES * 0.95 * 0.02, late, MESSAGES * 0.005);
     }
 
@@ -140,7 +136,7 @@ class SimNetworkTest {
         network.end(mute);
         network.end(mute);
         assertEquals(1, network.route(0, 2, 1, 4, 100));
-        assertEquals(2, network.counts().cut());
+        assertEquals(2, network.counts().cut);
     }
 
     @Test
@@ -152,13 +148,13 @@ class SimNetworkTest {
             for (int i = 0; i < 2_000; i++) {
                 network.route(0, 1, 2, i, 100);
             }
-            long lost = network.counts().lost();
+            long lost = network.counts().lost;
             assertTrue(lost > 2_000 * 0.03 && lost < 2_000 * 0.65, () -> "lost " + lost);
             network.end(losses);
             for (int i = 0; i < 2_000; i++) {
                 network.route(0, 1, 2, i, 100);
             }
-            assertEquals(lost, network.counts().lost());
+            assertEquals(lost, network.counts().lost);
         }
     }
 
@@ -172,7 +168,7 @@ class SimNetworkTest {
         for (int i = 0; i < 2_000; i++) {
             network.route(0, CLIENT, 2, i, 100);
         }
-        assertTrue(network.counts().duplicated() > 2_000 * 0.03);
+        assertTrue(network.counts().duplicated > 2_000 * 0.03);
     }
 
     @Test
@@ -218,7 +214,7 @@ class SimNetworkTest {
                 arrived += copies;
             }
             assertTrue(arrived > 0 && arrived < 2_000, arrived + " arrived");
-            assertEquals(2_000 - arrived, network.counts().dropped());
+            assertEquals(2_000 - arrived, network.counts().dropped);
             // At 1,000 to 100,000 bytes per second, 1,000 bytes take 10 ms to 1 s.
             assertTrue(last > arrived * 9_000_000L && last < arrived * 1_100_000_000L, arrived + " took " + last);
             assertEquals(1, network.route(0, 1, 3, 1, 1_000));

@@ -3,7 +3,7 @@ package dev.seaworthy.sim.oracle.conformance;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.ProcessGhostState;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
-import dev.seaworthy.sim.oracle.ghost.LongMap;
+import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.ProcessGhostState;
 
 /**

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.oracle.ghost;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -71,23 +72,14 @@ public final class MemberRegistry {
 
     /** The machine that is currently this member; 0 if none is. */
     public int machineOf(Member member) {
-        for (int machine = 1; machine < onMachine.length; machine++) {
-            if (member.equals(onMachine[machine])) {
-                return machine;
-            }
-        }
-        return 0;
+        return Math.max(0, Arrays.asList(onMachine).indexOf(member));
     }
 
     /** The names of these members. */
     public String names(long bits) {
-        StringBuilder names = new StringBuilder();
-        for (int i = 0; i < members.size(); i++) {
-            if ((bits & 1L << i) != 0) {
-                names.append(names.length() == 0 ? "" : ", ").append(MemberName.of(members.get(i)));
-            }
-        }
-        return names.length() == 0 ? "no member" : names.toString();
+        List<Member> named =
+                members.stream().filter(it -> (bits & bit(it)) != 0).toList();
+        return named.isEmpty() ? "no member" : names(named);
     }
 
     /** A configuration by its voters and learners. */

@@ -10,29 +10,47 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-class LongCounterTest {
+class LongMapTest {
+    @Test
+    void keepsEveryValueWhileItGrows() {
+        LongMap map = new LongMap();
+        for (long key = 1; key <= 10_000; key++) {
+            map.put(key * key - 5_000_000, key);
+        }
+        for (long key = 1; key <= 10_000; key++) {
+            assertEquals(key, map.get(key * key - 5_000_000));
+        }
+        assertEquals(0, map.get(2));
+    }
+
+    @Test
+    void laterValueReplacesTheEarlierOne() {
+        LongMap map = new LongMap();
+        map.put(7, 1);
+        map.put(7, 2);
+        assertEquals(2, map.get(7));
+    }
+
     @Property
     void counterMatchesATreeMap(@ForAll @Size(max = 400) List<@LongRange(min = -60, max = 60) Long> keys) {
-        LongCounter counter = new LongCounter();
-        TreeMap<Long, Integer> reference = new TreeMap<>();
+        LongMap counter = new LongMap();
+        TreeMap<Long, Long> reference = new TreeMap<>();
         for (long key : keys) {
-            int before = reference.merge(key, 1, Integer::sum) - 1;
+            long before = reference.merge(key, 1L, Long::sum) - 1;
             assertEquals(before, counter.increment(key));
         }
         for (long key = -61; key <= 61; key++) {
-            assertEquals(reference.getOrDefault(key, 0), counter.count(key));
+            assertEquals(reference.getOrDefault(key, 0L), counter.get(key));
         }
-        assertEquals(reference.size(), counter.size());
     }
 
     @Test
     void counterGrows() {
-        LongCounter counter = new LongCounter();
+        LongMap counter = new LongMap();
         for (int round = 0; round < 3; round++) {
             for (long key = 0; key < 10_000; key++) {
                 assertEquals(round, counter.increment(key << 40));
             }
         }
-        assertEquals(10_000, counter.size());
     }
 }

@@ -1,13 +1,14 @@
-package dev.seaworthy.sim.oracle.ghost;
+package dev.seaworthy.sim.kernel;
 
 import dev.seaworthy.engine.core.Digest;
 
-/** A map from nonzero longs to longs that allocates only when it grows. Nothing is ever removed. */
+/** A map from longs to longs that allocates only when it grows. Nothing is ever removed. */
 public final class LongMap {
     private static final int INITIAL_CAPACITY = 64;
 
     private long[] keys = new long[INITIAL_CAPACITY];
     private long[] values = new long[INITIAL_CAPACITY];
+    private boolean[] used = new boolean[INITIAL_CAPACITY];
     private int size;
 
     /** The value of this key; 0 if it has none. */
@@ -18,7 +19,8 @@ public final class LongMap {
     /** Sets the value of a key, replacing any earlier one. */
     public void put(long key, long value) {
         int slot = slotOf(key);
-        if (keys[slot] == 0) {
+        if (!used[slot]) {
+            used[slot] = true;
             keys[slot] = key;
             size++;
         }
@@ -28,10 +30,17 @@ public final class LongMap {
         }
     }
 
+    /** Adds one to the value of a key, and returns the value that it had before. */
+    public long increment(long key) {
+        long before = get(key);
+        put(key, before + 1);
+        return before;
+    }
+
     private int slotOf(long key) {
         int mask = keys.length - 1;
         int slot = (int) Digest.mix(key) & mask;
-        while (keys[slot] != 0 && keys[slot] != key) {
+        while (used[slot] && keys[slot] != key) {
             slot = slot + 1 & mask;
         }
         return slot;
@@ -42,11 +51,11 @@ public final class LongMap {
         long[] oldValues = values;
         keys = new long[2 * oldKeys.length];
         values = new long[2 * oldKeys.length];
+        used = new boolean[2 * oldKeys.length];
+        size = 0;
         for (int i = 0; i < oldKeys.length; i++) {
-            if (oldKeys[i] != 0) {
-                int slot = slotOf(oldKeys[i]);
-                keys[slot] = oldKeys[i];
-                values[slot] = oldValues[i];
+            if (oldValues[i] != 0) {
+                put(oldKeys[i], oldValues[i]);
             }
         }
     }
