@@ -98,11 +98,6 @@ public sealed interface ClientEvent extends RunEvent {
         public String place() {
             return "n" + node;
         }
-
-        @Override
-        public String line() {
-            return null;
-        }
     }
 
     /** An operation was due while clients pause, or only read. */

@@ -22,20 +22,10 @@ public sealed interface DiskEvent extends NodeEvent {
             long base,
             long baseTerm,
             List<StoredEntry> entries)
-            implements DiskEvent {
-        @Override
-        public String line() {
-            return null;
-        }
-    }
+            implements DiskEvent {}
 
     /** The storage refuses the batch that was just submitted: none of it is written. */
-    record BatchRefused(int node, long io) implements DiskEvent {
-        @Override
-        public String line() {
-            return null;
-        }
-    }
+    record BatchRefused(int node, long io) implements DiskEvent {}
 
     /**
      * All writes up to a number are durable.
@@ -66,29 +56,8 @@ public sealed interface DiskEvent extends NodeEvent {
         }
     }
 
-    /** A snapshot cannot be saved for lack of space or file descriptors, and will be tried again. */
-    record SnapshotPostponed(int node, long index) implements DiskEvent {
-        @Override
-        public String line() {
-            return "postpones its snapshot of index " + index;
-        }
-    }
-
-    /** A chunk of the leader's snapshot cannot be stored, for the same reasons. */
-    record ChunkDropped(int node, long index) implements DiskEvent {
-        @Override
-        public String line() {
-            return "drops a chunk of the snapshot of index " + index;
-        }
-    }
-
-    /** The node judges its disk anew. */
-    record ConditionChanged(int node, String condition) implements DiskEvent {
-        @Override
-        public String line() {
-            return "notices that its disk is " + condition;
-        }
-    }
+    /** A reaction to the state of the disk that no story needs. */
+    record Step(int node, String line) implements DiskEvent {}
 
     /** A read, write or sync fails. */
     record Failed(int node, String evidence) implements DiskEvent {

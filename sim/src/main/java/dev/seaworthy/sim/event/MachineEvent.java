@@ -149,18 +149,8 @@ public sealed interface MachineEvent extends NodeEvent {
     }
 
     /** The replica's timer fires. */
-    record TimerFired(int node) implements MachineEvent {
-        @Override
-        public String line() {
-            return null;
-        }
-    }
+    record TimerFired(int node) implements MachineEvent {}
 
     /** What the node just did triggers a fault, which may begin later. */
-    record TriggerPulled(int node, int fault) implements MachineEvent {
-        @Override
-        public String line() {
-            return null;
-        }
-    }
+    record TriggerPulled(int node, int fault) implements MachineEvent {}
 }

@@ -106,11 +106,6 @@ public sealed interface MessageEvent extends RunEvent {
         public String place() {
             return "n" + from;
         }
-
-        @Override
-        public String line() {
-            return null;
-        }
     }
 
     /** A frame is lost with the connection that it was sent over. */
@@ -140,12 +135,7 @@ public sealed interface MessageEvent extends RunEvent {
     }
 
     /** A frame reaches a node, which handles it next. */
-    record Arrived(int node, long frame) implements MessageEvent, NodeEvent {
-        @Override
-        public String line() {
-            return null;
-        }
-    }
+    record Arrived(int node, long frame) implements MessageEvent, NodeEvent {}
 
     private static String because(DecisionReason why) {
         return why == null ? "" : ": " + why.words();

@@ -76,22 +76,6 @@ public sealed interface ProtocolEvent extends NodeEvent {
         }
     }
 
-    /** All pieces of a snapshot from the leader have arrived. */
-    record SnapshotReceived(int node, long snapshot) implements ProtocolEvent {
-        @Override
-        public String line() {
-            return "has received the whole snapshot of entry " + snapshot;
-        }
-    }
-
-    /** A snapshot is not needed any more. */
-    record SnapshotDropped(int node, long snapshot) implements ProtocolEvent {
-        @Override
-        public String line() {
-            return "drops the snapshot of entry " + snapshot;
-        }
-    }
-
     /** The replica captures its state to write it out. */
     record SnapshotTaken(int node, long snapshot) implements ProtocolEvent {
         @Override
@@ -143,14 +127,6 @@ public sealed interface ProtocolEvent extends NodeEvent {
         }
     }
 
-    /** A read cannot be answered. */
-    record ReadFailed(int node, long read, DecisionReason why) implements ProtocolEvent {
-        @Override
-        public String line() {
-            return "fails read " + read + ": " + why.words();
-        }
-    }
-
     /**
      * The replica uses a configuration from its log.
      *
@@ -180,21 +156,11 @@ public sealed interface ProtocolEvent extends NodeEvent {
         }
     }
 
-    /** @param target the member that was to lead; null if none had been chosen */
-    record TransferEnded(int node, Name target, DecisionReason why) implements ProtocolEvent {
-        @Override
-        public String line() {
-            return "ends the transfer to " + (target == null ? "nobody" : target) + ": " + why.words();
-        }
-    }
+    /** A decision that only the timeline shows. */
+    record Step(int node, String line) implements ProtocolEvent {}
 
     /** The state machine has executed an entry. */
-    record Applied(int node, long index) implements ProtocolEvent {
-        @Override
-        public String line() {
-            return null;
-        }
-    }
+    record Applied(int node, long index) implements ProtocolEvent {}
 
     /** The replica stops permanently. */
     record Halted(int node, String code, String evidence) implements ProtocolEvent {

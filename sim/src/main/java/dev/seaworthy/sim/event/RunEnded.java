@@ -8,9 +8,4 @@ public record RunEnded(
     public String place() {
         return "world";
     }
-
-    @Override
-    public String line() {
-        return null;
-    }
 }

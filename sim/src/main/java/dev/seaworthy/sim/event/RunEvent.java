@@ -16,7 +16,9 @@ public sealed interface RunEvent
     String place();
 
     /** What happened, as a line of the timeline without time and place; null if the timeline omits it. */
-    String line();
+    default String line() {
+        return null;
+    }
 
     /** A variant of the line for output that shows the place beside it. */
     default String brief() {

@@ -13,9 +13,4 @@ public record RunNote(Kind kind, String words) implements RunEvent {
     public String place() {
         return "world";
     }
-
-    @Override
-    public String line() {
-        return null;
-    }
 }

@@ -16,10 +16,6 @@ public record ThrownException(String type, String message, List<String> frames, 
         frames = List.copyOf(frames);
     }
 
-    public ThrownException(String type, String message, List<String> frames) {
-        this(type, message, frames, null);
-    }
-
     public static ThrownException of(Throwable failure, List<String> frames) {
         return new ThrownException(
                 failure.getClass().getName(),

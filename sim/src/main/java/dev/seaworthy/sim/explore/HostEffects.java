@@ -44,9 +44,9 @@ final class HostEffects implements Effect.Handler {
     /** Ends an event: carries out its effects, sends what is due, submits one batch, applies and answers reads. */
     void flush() {
         Restored before = host.written;
-        core.effects().drainTo(this);
+        core.effects().drain(this::carryOut);
         core.onFlush(ClocklessCore.NOW);
-        core.effects().drainTo(this);
+        core.effects().drain(this::carryOut);
         if (core.isHalted()) {
             return;
         }
@@ -74,20 +74,17 @@ final class HostEffects implements Effect.Handler {
 
     @Override
     public void saveHardState(Effect.SaveHardState effect) {
-        observeEffect(effect);
         host.written = new Restored(blueprint.initial, effect.state(), host.written.start(), host.written.entries());
         io = effect.ioSeq();
     }
 
     @Override
     public void truncateLog(Effect.TruncateLog effect) {
-        observeEffect(effect);
         write(host.written.start(), host.entries(host.written.base().index(), effect.fromIndex() - 1), effect.ioSeq());
     }
 
     @Override
     public void appendLog(Effect.AppendLog effect) {
-        observeEffect(effect);
         for (long index = effect.firstIndex(); index <= effect.lastIndex(); index++) {
             append(offered.get((int) (index - offered.get(0).index())), effect.ioSeq());
         }
@@ -95,7 +92,6 @@ final class HostEffects implements Effect.Handler {
 
     @Override
     public void appendOwn(Effect.AppendOwn effect) {
-        observeEffect(effect);
         append(
                 new LogEntry(effect.index(), core.term(), effect.kind(), blueprint.payload(effect.configuration())),
                 effect.ioSeq());
@@ -103,14 +99,12 @@ final class HostEffects implements Effect.Handler {
 
     @Override
     public void compactLog(Effect.CompactLog effect) {
-        observeEffect(effect);
         List<LogEntry> kept = host.entries(effect.base().index(), host.written.lastIndex());
         write(new LogStart(effect.snapshot(), effect.base()), kept, effect.ioSeq());
     }
 
     @Override
     public void installSnapshot(Effect.InstallSnapshot effect) {
-        observeEffect(effect);
         SnapshotMeta snapshot = effect.snapshot();
         write(new LogStart(snapshot, snapshot.last()), List.of(), effect.ioSeq());
         appliedIndex = snapshot.last().index();
@@ -118,30 +112,23 @@ final class HostEffects implements Effect.Handler {
     }
 
     @Override
-    public void receiveChunk(Effect.ReceiveChunk effect) {
-        observeEffect(effect);
-    }
+    public void receiveChunk(Effect.ReceiveChunk effect) {}
 
     @Override
     public void finishSnapshot(Effect.FinishSnapshot effect) {
-        observeEffect(effect);
         host.arrived = effect.snapshot();
     }
 
     @Override
     public void sendChunk(Effect.SendChunk effect) {
-        observeEffect(effect);
         transmit(effect.bytes() == 0 ? effect.header() : effect.header().withChunk(ClusterTemplate.CHUNK));
     }
 
     @Override
-    public void dropSnapshot(Effect.DropSnapshot effect) {
-        observeEffect(effect);
-    }
+    public void dropSnapshot(Effect.DropSnapshot effect) {}
 
     @Override
     public void send(Effect.Send effect) {
-        observeEffect(effect);
         if (effect.afterIo() == 0) {
             transmit(effect.message());
         } else if (!host.held.contains(effect)) {
@@ -152,7 +139,6 @@ final class HostEffects implements Effect.Handler {
 
     @Override
     public void sendEntries(Effect.SendEntries effect) {
-        observeEffect(effect);
         Message.AppendEntries m = effect.header();
         Entries entries = new EntryBatch(host.entries(m.prev().index(), effect.lastIndex()));
         // No disk loses synced entries here, so no receiver looks at whether it has recovered.
@@ -162,13 +148,11 @@ final class HostEffects implements Effect.Handler {
 
     @Override
     public void advanceCommit(Effect.AdvanceCommit effect) {
-        observeEffect(effect);
         host.led.replace(core.term(), effect.commitIndex());
     }
 
     @Override
     public void readReady(Effect.ReadReady effect) {
-        observeEffect(effect);
         host.reads.replaceAll((slot, read) -> read.sequence() == effect.sequence()
                 ? new HostState.OpenRead(0, effect.readIndex(), read.horizon())
                 : read);
@@ -176,40 +160,31 @@ final class HostEffects implements Effect.Handler {
 
     @Override
     public void readFailed(Effect.ReadFailed effect) {
-        observeEffect(effect);
         host.reads.values().removeIf(read -> read.sequence() == effect.sequence());
     }
 
     @Override
     public void changeRole(Effect.ChangeRole effect) {
-        observeEffect(effect);
         if (effect.role() == RoleName.LEADER) {
             host.led.put(effect.term(), 0L);
         }
     }
 
     @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {
-        observeEffect(effect);
-    }
+    public void activateConfiguration(Effect.ActivateConfiguration effect) {}
 
     @Override
-    public void endTransfer(Effect.EndTransfer effect) {
-        observeEffect(effect);
-    }
+    public void endTransfer(Effect.EndTransfer effect) {}
 
     @Override
-    public void ignore(Effect.Ignore effect) {
-        observeEffect(effect);
-    }
+    public void ignore(Effect.Ignore effect) {}
 
     @Override
-    public void halt(Effect.Halt effect) {
-        observeEffect(effect);
-    }
+    public void halt(Effect.Halt effect) {}
 
-    private void observeEffect(Effect effect) {
+    private void carryOut(Effect effect) {
         observer.accept(new Observation.Decided(effect));
+        effect.applyTo(this);
     }
 
     private void transmit(Message message) {

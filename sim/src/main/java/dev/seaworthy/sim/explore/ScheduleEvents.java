@@ -12,7 +12,8 @@ import dev.seaworthy.sim.event.OperatorEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.event.RunEvent;
-import dev.seaworthy.sim.narration.CoreEventEmitter;
+import dev.seaworthy.sim.narration.EventEmitter;
+import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.schedule.ClusterShape;
@@ -23,9 +24,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Turns the observations of one schedule into the events of a run. They are passed on at the end, because the event of
@@ -34,7 +35,7 @@ import java.util.stream.IntStream;
 final class ScheduleEvents {
     private final ClusterShape shape;
     private final RunSink listener;
-    private final List<CoreEventEmitter> narrators;
+    private final Map<Integer, EventEmitter> narrators = new TreeMap<>();
     private final List<TracedRun.Timed> events = new ArrayList<>();
 
     /** The number of each message's newest frame, which is the place of its route among the events. */
@@ -47,14 +48,11 @@ final class ScheduleEvents {
     ScheduleEvents(ClusterShape shape, RunSink listener) {
         this.shape = shape;
         this.listener = listener;
-        narrators = IntStream.rangeClosed(1, shape.nodes())
-                .mapToObj(CoreEventEmitter::new)
-                .toList();
     }
 
     void observe(int move, int node, Observation what, RaftCore core) {
         nanos = move * ReplayResult.MOVE_NANOS;
-        CoreEventEmitter narrator = narrators.get(node - 1);
+        EventEmitter narrator = narrators.get(node);
         if (what instanceof Observation.Decided it) {
             emit(narrator.decided(it.effect(), core));
         } else if (what instanceof Observation.Left it) {
@@ -66,11 +64,12 @@ final class ScheduleEvents {
             arrive(frames.get(it.message()));
             emit(narrator.received(it.message(), core));
         } else if (what instanceof Observation.Submitted it) {
-            emit(narrator.submitted(it.batch()));
+            emit(StoredEntries.submitted(node, it.batch(), command -> Optional.of("a command")));
         } else if (what instanceof Observation.Durable it) {
-            emit(narrator.synced(it.io(), it.disk().hardState()));
+            emit(StoredEntries.synced(node, it.io(), it.disk().hardState()));
         } else if (what instanceof Observation.Booted it) {
-            emit(narrator.started(it.disk()));
+            narrators.put(node, new EventEmitter(node));
+            emit(StoredEntries.started(node, it.disk(), command -> Optional.of("a command")));
         } else if (what instanceof Observation.PowerLost it) {
             emit(new MachineEvent.Crashed(node, it.batches(), it.batches(), 0));
         } else if (what instanceof Observation.ChangeAsked it) {

@@ -111,7 +111,7 @@ final class LogDevice {
     }
 
     void report(DiskCondition condition) {
-        world.emit(() -> new DiskEvent.ConditionChanged(node.id(), condition.name()));
+        world.emit(() -> new DiskEvent.Step(node.id(), "notices that its disk is " + condition.name()));
         node.replica().diskCondition(condition);
     }
 }

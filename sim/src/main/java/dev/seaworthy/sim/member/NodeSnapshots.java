@@ -242,15 +242,16 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
         if (stored) {
             cluster.onEvent(TriggerEvent.CHUNK_STORED, node.id());
         } else {
-            world.emit(
-                    () -> new DiskEvent.ChunkDropped(node.id(), snapshot.last().index()));
+            world.emit(() -> new DiskEvent.Step(
+                    node.id(),
+                    "drops a chunk of the snapshot of index " + snapshot.last().index()));
             requireExcuse(snapshot);
         }
     }
 
     @Override
     public void onSavePostponed() {
-        world.emit(() -> new DiskEvent.SnapshotPostponed(node.id(), saveIndex));
+        world.emit(() -> new DiskEvent.Step(node.id(), "postpones its snapshot of index " + saveIndex));
     }
 
     private boolean lacksResources() {

@@ -9,7 +9,6 @@ import dev.seaworthy.sim.event.DecisionReason;
 import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -24,12 +23,6 @@ final class DecisionReasons {
     private final List<ReplyReason> given = new ArrayList<>();
 
     private Message question;
-
-    /** A process starts: unsent answers of the previous one are lost. */
-    void started() {
-        given.clear();
-        question = null;
-    }
 
     /** A message is about to be handled. */
     void onMessage(Message message) {
@@ -62,15 +55,9 @@ final class DecisionReasons {
 
     /** The same for an answer that is sent now. Its grounds are then forgotten. */
     DecisionReason takeReason(Message reply) {
-        Iterator<ReplyReason> known = given.iterator();
-        while (known.hasNext()) {
-            ReplyReason one = known.next();
-            if (one.reply().equals(reply)) {
-                known.remove();
-                return one.why();
-            }
-        }
-        return null;
+        DecisionReason why = of(reply);
+        given.remove(new ReplyReason(reply, why));
+        return why;
     }
 
     private void vote(Message reply, boolean isGranted, RaftCore core) {

@@ -11,14 +11,15 @@ import dev.seaworthy.sim.event.DecisionReason;
 import dev.seaworthy.sim.event.Members;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
+import dev.seaworthy.sim.event.QuorumCount;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.util.List;
 
 /**
- * Turns what one node's replica decides, sends and receives into events, with the grounds that the replica had. Used
- * only if anyone listens to the run. Not thread safe.
+ * Turns what the replica of one process decides, sends and receives into events, with the grounds that the replica had.
+ * Used only if anyone listens to the run. Not thread safe.
  */
 public final class EventEmitter {
     private final int node;
@@ -27,12 +28,6 @@ public final class EventEmitter {
 
     public EventEmitter(int node) {
         this.node = node;
-    }
-
-    /** A process starts: what the previous one knew is lost. */
-    public void started() {
-        reasons.started();
-        recount.started();
     }
 
     /** The replica is about to handle a message. */
@@ -51,9 +46,8 @@ public final class EventEmitter {
     public RunEvent decided(Effect effect, RaftCore core) {
         reasons.decided(effect, core);
         recount.decided(effect, core);
-        EffectTranslator translator = new EffectTranslator(core);
-        effect.applyTo(translator);
-        return translator.event;
+        RunEvent stored = ofStorage(effect);
+        return stored != null ? stored : ofProtocol(effect, core);
     }
 
     /** The engine's reason for a refusal or a change. */
@@ -76,142 +70,65 @@ public final class EventEmitter {
         return members.stream().map(MemberName::in).toList();
     }
 
-    private static Sentence.Name nameOrNull(Member member) {
-        return member == null ? null : MemberName.in(member);
+    private RunEvent ofStorage(Effect effect) {
+        if (effect instanceof Effect.SaveHardState it) {
+            HardState state = it.state();
+            Sentence.Name vote = state.votedFor() == null ? null : MemberName.in(state.votedFor());
+            return new ProtocolEvent.HardStateSaved(
+                    node, state.term(), vote, state.incarnation(), state.recovering(), it.ioSeq());
+        } else if (effect instanceof Effect.TruncateLog it) {
+            return new ProtocolEvent.EntriesRemoved(node, it.fromIndex(), it.ioSeq());
+        } else if (effect instanceof Effect.AppendLog it) {
+            return new ProtocolEvent.EntriesAppended(node, it.firstIndex(), it.lastIndex(), it.ioSeq());
+        } else if (effect instanceof Effect.AppendOwn it) {
+            String what = it.configuration() == null
+                    ? "no-op"
+                    : members(it.configuration()).toString();
+            return new ProtocolEvent.OwnEntryAppended(node, it.index(), what, it.ioSeq());
+        } else if (effect instanceof Effect.CompactLog it) {
+            return new ProtocolEvent.LogCompacted(
+                    node, it.snapshot().last().index(), it.base().index(), it.ioSeq());
+        } else if (effect instanceof Effect.InstallSnapshot it) {
+            return new ProtocolEvent.SnapshotInstalled(
+                    node, it.snapshot().last().index(), it.ioSeq());
+        } else if (effect instanceof Effect.FinishSnapshot it) {
+            return step("has received the whole snapshot of entry "
+                    + it.snapshot().last().index());
+        } else if (effect instanceof Effect.DropSnapshot it) {
+            return step("drops the snapshot of entry " + it.snapshot().last().index());
+        }
+        return null;
     }
 
-    private final class EffectTranslator implements Effect.Handler {
-        private final RaftCore core;
-        private RunEvent event;
-
-        private EffectTranslator(RaftCore core) {
-            this.core = core;
-        }
-
-        @Override
-        public void saveHardState(Effect.SaveHardState effect) {
-            HardState state = effect.state();
-            event = new ProtocolEvent.HardStateSaved(
-                    node,
-                    state.term(),
-                    nameOrNull(state.votedFor()),
-                    state.incarnation(),
-                    state.recovering(),
-                    effect.ioSeq());
-        }
-
-        @Override
-        public void truncateLog(Effect.TruncateLog effect) {
-            event = new ProtocolEvent.EntriesRemoved(node, effect.fromIndex(), effect.ioSeq());
-        }
-
-        @Override
-        public void appendLog(Effect.AppendLog effect) {
-            event = new ProtocolEvent.EntriesAppended(node, effect.firstIndex(), effect.lastIndex(), effect.ioSeq());
-        }
-
-        @Override
-        public void appendOwn(Effect.AppendOwn effect) {
-            String what = effect.configuration() == null
-                    ? "no-op"
-                    : members(effect.configuration()).toString();
-            event = new ProtocolEvent.OwnEntryAppended(node, effect.index(), what, effect.ioSeq());
-        }
-
-        @Override
-        public void compactLog(Effect.CompactLog effect) {
-            event = new ProtocolEvent.LogCompacted(
-                    node, effect.snapshot().last().index(), effect.base().index(), effect.ioSeq());
-        }
-
-        @Override
-        public void installSnapshot(Effect.InstallSnapshot effect) {
-            event = new ProtocolEvent.SnapshotInstalled(
-                    node, effect.snapshot().last().index(), effect.ioSeq());
-        }
-
-        @Override
-        public void receiveChunk(Effect.ReceiveChunk effect) {
-            // The message that brought the chunk is an event.
-        }
-
-        @Override
-        public void finishSnapshot(Effect.FinishSnapshot effect) {
-            event = new ProtocolEvent.SnapshotReceived(
-                    node, effect.snapshot().last().index());
-        }
-
-        @Override
-        public void sendChunk(Effect.SendChunk effect) {
-            // The message that carries the chunk will be an event.
-        }
-
-        @Override
-        public void dropSnapshot(Effect.DropSnapshot effect) {
-            event = new ProtocolEvent.SnapshotDropped(
-                    node, effect.snapshot().last().index());
-        }
-
-        @Override
-        public void send(Effect.Send effect) {
-            // What need not wait is sent at once, which will be an event.
-            if (effect.afterIo() != 0) {
-                event = new MessageEvent.Held(
-                        node, PacketFactory.of(effect.message()), effect.afterIo(), reasons.of(effect.message()));
-            }
-        }
-
-        @Override
-        public void sendEntries(Effect.SendEntries effect) {
-            // The message that carries the entries will be an event.
-        }
-
-        @Override
-        public void advanceCommit(Effect.AdvanceCommit effect) {
-            event = new ProtocolEvent.Committed(node, effect.commitIndex(), recount.copies(effect.commitIndex(), core));
-        }
-
-        @Override
-        public void readReady(Effect.ReadReady effect) {
+    /** Entries, chunks and messages that need not wait become events when they are sent or received. */
+    private RunEvent ofProtocol(Effect effect, RaftCore core) {
+        if (effect instanceof Effect.Send it && it.afterIo() != 0) {
+            return new MessageEvent.Held(node, PacketFactory.of(it.message()), it.afterIo(), reasons.of(it.message()));
+        } else if (effect instanceof Effect.AdvanceCommit it) {
+            return new ProtocolEvent.Committed(node, it.commitIndex(), recount.copies(it.commitIndex(), core));
+        } else if (effect instanceof Effect.ReadReady it) {
             boolean byLease = recount.counts() && core.holdsLease();
-            event = new ProtocolEvent.ReadConfirmed(
-                    node,
-                    effect.sequence(),
-                    effect.readIndex(),
-                    byLease,
-                    byLease ? null : recount.acknowledgements(effect.sequence(), core));
+            QuorumCount count = byLease ? null : recount.acknowledgements(it.sequence(), core);
+            return new ProtocolEvent.ReadConfirmed(node, it.sequence(), it.readIndex(), byLease, count);
+        } else if (effect instanceof Effect.ReadFailed it) {
+            return step("fails read " + it.sequence() + ": " + it.reason().sentence());
+        } else if (effect instanceof Effect.ChangeRole it) {
+            return new ProtocolEvent.RoleChanged(node, it.role().name(), it.term(), it.leaderId(), why(it.reason()));
+        } else if (effect instanceof Effect.ActivateConfiguration it) {
+            return new ProtocolEvent.ConfigurationUsed(
+                    node, it.index(), members(it.configuration()), recount.before(it.index()));
+        } else if (effect instanceof Effect.EndTransfer it) {
+            String target = it.target() == null ? "nobody" : MemberName.of(it.target());
+            return step("ends the transfer to " + target + ": " + it.reason().sentence());
+        } else if (effect instanceof Effect.Ignore it) {
+            return new MessageEvent.Ignored(node, PacketFactory.of(it.message()), why(it.reason()));
+        } else if (effect instanceof Effect.Halt it) {
+            return new ProtocolEvent.Halted(node, it.code().name(), it.evidence());
         }
+        return null;
+    }
 
-        @Override
-        public void readFailed(Effect.ReadFailed effect) {
-            event = new ProtocolEvent.ReadFailed(node, effect.sequence(), why(effect.reason()));
-        }
-
-        @Override
-        public void changeRole(Effect.ChangeRole effect) {
-            event = new ProtocolEvent.RoleChanged(
-                    node, effect.role().name(), effect.term(), effect.leaderId(), why(effect.reason()));
-        }
-
-        @Override
-        public void activateConfiguration(Effect.ActivateConfiguration effect) {
-            event = new ProtocolEvent.ConfigurationUsed(
-                    node, effect.index(), members(effect.configuration()), recount.before(effect.index()));
-        }
-
-        @Override
-        public void endTransfer(Effect.EndTransfer effect) {
-            event = new ProtocolEvent.TransferEnded(node, nameOrNull(effect.target()), why(effect.reason()));
-        }
-
-        @Override
-        public void ignore(Effect.Ignore effect) {
-            event = new MessageEvent.Ignored(node, PacketFactory.of(effect.message()), why(effect.reason()));
-        }
-
-        @Override
-        public void halt(Effect.Halt effect) {
-            event = new ProtocolEvent.Halted(node, effect.code().name(), effect.evidence());
-        }
+    private RunEvent step(String line) {
+        return new ProtocolEvent.Step(node, line);
     }
 }

@@ -55,20 +55,9 @@ public final class PacketFactory implements Message.Handler {
 
     /** A frame between two servers, which forwards writes or answers them. */
     private static Packet ofService(Member from, Member to, ByteBuffer frame) {
-        if (ServiceFrame.isForExtension(frame)) {
-            return new Packet(
-                    MessageType.EXTENSION,
-                    MemberName.in(from),
-                    MemberName.in(to),
-                    0,
-                    false,
-                    0,
-                    0,
-                    0,
-                    extensionType(frame));
-        }
-        String size = frame.remaining() + " bytes";
-        return new Packet(MessageType.FORWARDING, MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, size);
+        MessageType type = ServiceFrame.isForExtension(frame) ? MessageType.EXTENSION : MessageType.FORWARDING;
+        String rest = type == MessageType.EXTENSION ? extensionType(frame) : frame.remaining() + " bytes";
+        return new Packet(type, MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, rest);
     }
 
     @Override

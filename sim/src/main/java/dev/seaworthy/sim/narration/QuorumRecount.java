@@ -34,14 +34,6 @@ public final class QuorumRecount {
 
     private boolean leading;
 
-    /** A process starts: discards all knowledge. */
-    void started() {
-        configurations.clear();
-        answered.clear();
-        matched.clear();
-        leading = false;
-    }
-
     /** A message is about to be handled. */
     public void onMessage(Message message, RaftCore core) {
         refreshMatchIndexes(core);

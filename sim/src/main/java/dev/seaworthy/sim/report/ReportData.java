@@ -12,13 +12,19 @@ import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.story.Story;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes the data that the page's scripts draw. The JSON is compact rather than self-describing, because there may be
@@ -69,164 +75,126 @@ final class ReportData {
             numberOf("c" + client, places);
         }
         json.beginObject();
-        json.name("nodes").value(subject.nodes());
-        json.name("clients").value(clients);
+        field("nodes", subject.nodes());
+        field("clients", clients);
         json.name("leases").value(subject.leases());
-        json.name("heal").value(subject.healNanos());
-        json.name("brokenAt").value(findings.violation().map(Violation::atNanos).orElse(-1L));
-        events();
-        lineNumbers();
-        flights();
-        changes();
-        operations();
-        faults(findings);
-        json.name("steps").beginArray();
-        steps.forEach(step -> json.value(recording.numbers().get(step.number())));
-        json.endArray();
-        json.name("conflict").beginArray();
-        conflict.map(HistoryConflict::operations).orElse(List.of()).forEach(json::value);
-        json.endArray();
-        json.name("places").strings(places.keySet());
-        json.name("kinds").strings(kinds.keySet());
-        json.name("forms").strings(forms.keySet());
-        json.name("messageKinds").strings(messageKinds.keySet());
-        dashes();
-        return json.endObject().toString();
-    }
-
-    private void dashes() {
+        field("heal", subject.healNanos());
+        field("brokenAt", findings.violation().map(Violation::atNanos).orElse(-1L));
+        field("events", rows(recording.events().size(), this::event));
+        field("lines", lineNumbers());
+        field("flights", recording.flights().stream().map(this::flight).toList());
+        field("changes", recording.changes().stream().map(ReportData::change).toList());
+        field("operations", operations());
+        field("faults", rows(subject.faults().size(), i -> fault(findings, i)));
+        field(
+                "steps",
+                rows(steps.size(), i -> recording.numbers().get(steps.get(i).number())));
+        field("conflict", conflict.map(HistoryConflict::operations).orElse(List.of()));
+        field("places", places.keySet());
+        field("kinds", kinds.keySet());
+        field("forms", forms.keySet());
+        field("messageKinds", messageKinds.keySet());
         json.name("dashes").beginObject();
-        for (MessageKind kind : MessageKind.values()) {
-            json.name(kind.code()).beginArray();
-            kind.dashes().forEach(json::value);
-            json.endArray();
-        }
-        json.endObject();
+        Stream.of(MessageKind.values()).forEach(kind -> field(kind.code(), kind.dashes()));
+        return json.endObject().endObject().toString();
     }
 
-    private void events() {
-        json.name("events").beginArray();
-        long before = 0;
-        int number = 0;
-        for (Event event : recording.events()) {
-            json.beginArray()
-                    .value(event.atNanos() - before)
-                    .value(numberOf(event.place(), places))
-                    .value(numberOf(event.kind().code(), kinds));
-            words(event.what());
+    private void field(String name, Object value) {
+        json.name(name);
+        value(value);
+    }
+
+    private void value(Object value) {
+        if (value instanceof Number number) {
+            json.value(number.longValue());
+        } else if (value instanceof Collection<?> elements) {
             json.beginArray();
-            for (int cause : event.causes()) {
-                json.value(number - cause);
-            }
+            elements.forEach(this::value);
             json.endArray();
-            List<Object> fact = PageFacts.of(event.event());
-            if (event.io() > 0 || !fact.isEmpty()) {
-                json.value(event.io());
-            }
-            if (!fact.isEmpty()) {
-                write(fact);
-            }
-            json.endArray();
-            before = event.atNanos();
-            number++;
+        } else if (value instanceof StoredEntry entry) {
+            value(List.of(entry.index(), entry.term(), entry.words()));
+        } else {
+            json.value(Objects.toString(value, null));
         }
-        json.endArray();
     }
 
-    private void write(List<?> details) {
-        json.beginArray();
-        for (Object detail : details) {
-            if (detail instanceof Long number) {
-                json.value(number);
-            } else if (detail instanceof List<?> inner) {
-                write(inner);
-            } else if (detail instanceof StoredEntry entry) {
-                write(List.of(entry.index(), entry.term(), entry.words()));
-            } else {
-                json.value(detail.toString());
-            }
-        }
-        json.endArray();
+    private static List<Object> rows(int count, IntFunction<Object> row) {
+        return IntStream.range(0, count).mapToObj(row).toList();
     }
 
-    /** Writes words as their form and their numbers. */
-    private void words(String line) {
+    private static List<Object> row(Object... cells) {
+        return new ArrayList<>(Arrays.asList(cells));
+    }
+
+    private List<Object> event(int number) {
+        Event event = recording.events().get(number);
+        long before = number == 0 ? 0 : recording.events().get(number - 1).atNanos();
+        List<Object> row = row(
+                event.atNanos() - before,
+                numberOf(event.place(), places),
+                numberOf(event.kind().code(), kinds));
+        row.addAll(formAndNumbers(event.what()));
+        row.add(event.causes().stream().map(cause -> number - cause).toList());
+        List<Object> fact = PageFacts.of(event.event());
+        if (!fact.isEmpty()) {
+            row.addAll(List.of(event.io(), fact));
+        } else if (event.io() > 0) {
+            row.add(event.io());
+        }
+        return row;
+    }
+
+    private List<Object> formAndNumbers(String line) {
         Matcher matcher = NUMBER.matcher(line.replace(GAP, '?'));
-        List<Long> numbers = new ArrayList<>();
-        StringBuilder form = new StringBuilder();
-        while (matcher.find()) {
-            numbers.add(Long.parseLong(matcher.group()));
-            matcher.appendReplacement(form, String.valueOf(GAP));
-        }
-        matcher.appendTail(form);
-        json.value(numberOf(form.toString(), forms)).beginArray();
-        numbers.forEach(json::value);
-        json.endArray();
+        List<Long> numbers =
+                matcher.results().map(it -> Long.valueOf(it.group())).toList();
+        return List.of(numberOf(matcher.replaceAll(String.valueOf(GAP)), forms), numbers);
     }
 
-    private void flights() {
-        json.name("flights").beginArray();
-        for (MessageTransit flight : recording.flights()) {
-            long sentAt = recording.events().get(flight.sent()).atNanos();
-            json.beginArray()
-                    .value(flight.sent())
-                    .value(numberOf(flight.to(), places))
-                    .value(numberOf(flight.kind().code(), messageKinds))
-                    .value(flight.fate() == Fate.LOST ? 1 : flight.fate() == Fate.CUT ? 2 : 0)
-                    .value(flight.atNanos() < 0 ? -1 : flight.atNanos() - sentAt)
-                    .value(flight.againNanos() < 0 ? -1 : flight.againNanos() - sentAt);
-            words(PageFacts.label(recording.events().get(flight.sent()).event()));
-            json.endArray();
-        }
-        json.endArray();
+    private List<Object> flight(MessageTransit flight) {
+        Event sent = recording.events().get(flight.sent());
+        List<Object> row = row(
+                flight.sent(),
+                numberOf(flight.to(), places),
+                numberOf(flight.kind().code(), messageKinds),
+                flight.fate() == Fate.LOST ? 1 : flight.fate() == Fate.CUT ? 2 : 0,
+                flight.atNanos() < 0 ? -1 : flight.atNanos() - sent.atNanos(),
+                flight.againNanos() < 0 ? -1 : flight.againNanos() - sent.atNanos());
+        row.addAll(formAndNumbers(PageFacts.label(sent.event())));
+        return row;
     }
 
-    private void changes() {
-        json.name("changes").beginArray();
-        for (Change change : recording.changes()) {
-            List<Object> all = new ArrayList<>(List.of((long) change.after(), (long) change.node(), change.what()));
-            all.addAll(change.details());
-            write(all);
-        }
-        json.endArray();
+    private static List<Object> change(Change change) {
+        List<Object> row = row(change.after(), change.node(), change.what());
+        row.addAll(change.details());
+        return row;
     }
 
-    private void operations() {
-        int[] inHistory = new int[recording.operations().size()];
-        Arrays.fill(inHistory, -1);
+    private List<Object> operations() {
+        Map<Integer, Integer> inHistory = new TreeMap<>();
         for (int i = 0; i < recording.operationIndexes().length; i++) {
-            if (recording.operationIndexes()[i] >= 0) {
-                inHistory[recording.operationIndexes()[i]] = i;
-            }
+            inHistory.put(recording.operationIndexes()[i], i);
         }
-        json.name("operations").beginArray();
-        for (int i = 0; i < inHistory.length; i++) {
-            RecordedOperation deed = recording.operations().get(i);
-            json.beginArray()
-                    .value(deed.client())
-                    .value(deed.words())
-                    .value(deed.begun())
-                    .value(deed.ended())
-                    .value(deed.outcome())
-                    .value(deed.index())
-                    .value(deed.effectNanos())
-                    .value(inHistory[i])
-                    .endArray();
-        }
-        json.endArray();
+        return rows(recording.operations().size(), i -> {
+            RecordedOperation it = recording.operations().get(i);
+            int number = inHistory.getOrDefault(i, -1);
+            return row(
+                    it.client(),
+                    it.words(),
+                    it.begun(),
+                    it.ended(),
+                    it.outcome(),
+                    it.index(),
+                    it.effectNanos(),
+                    number);
+        });
     }
 
-    private void faults(RunFindings findings) {
-        json.name("faults").beginArray();
-        List<Fault> faults = findings.subject().faults();
-        for (int i = 0; i < faults.size(); i++) {
-            json.beginArray().value(faults.get(i).id()).value(name(faults.get(i)));
-            if (i < findings.needs().size()) {
-                json.value(findings.needs().get(i).name());
-            }
-            json.endArray();
-        }
-        json.endArray();
+    private static List<Object> fault(RunFindings findings, int index) {
+        Fault fault = findings.subject().faults().get(index);
+        return index < findings.needs().size()
+                ? row(fault.id(), name(fault), findings.needs().get(index))
+                : row(fault.id(), name(fault));
     }
 
     /** The kind of a fault and its shape, if any. */
@@ -245,14 +213,12 @@ final class ReportData {
     }
 
     /** For each event, by how much its number in the timeline exceeds that of the event before. */
-    private void lineNumbers() {
+    private List<Object> lineNumbers() {
         int[] numbers = new int[recording.events().size() + 1];
         for (int i = 0; i < recording.run().size(); i++) {
             numbers[recording.numbers().get(i) + 1] = recording.run().get(i).number();
         }
         numbers[0] = 0;
-        json.name("lines").beginArray();
-        IntStream.range(1, numbers.length).forEach(i -> json.value(numbers[i] - numbers[i - 1]));
-        json.endArray();
+        return rows(numbers.length - 1, i -> numbers[i + 1] - numbers[i]);
     }
 }

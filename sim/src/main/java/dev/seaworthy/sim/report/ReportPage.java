@@ -193,22 +193,17 @@ public final class ReportPage {
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             String need = i < findings.needs().size() ? words(findings.needs().get(i)) : "";
-            rows.append("<tr data-fault=\"")
-                    .append(fault.id())
-                    .append("\"><td>f")
-                    .append(fault.id())
-                    .append("</td><td>")
-                    .append(PageTemplate.escape(
-                            ReportData.name(fault) + (fault.node() == 0 ? "" : " of n" + fault.node())))
-                    .append("</td><td>")
-                    .append(Glossary.of(fault.kind()))
-                    .append("</td><td>")
-                    .append(PageTemplate.escape(when(fault)))
-                    .append("</td><td>")
-                    .append(Story.millis(fault.forNanos()))
-                    .append(" ms</td><td class=\"struck\"></td><td>")
-                    .append(need)
-                    .append("</td></tr>\n");
+            String name =
+                    PageTemplate.escape(ReportData.name(fault) + (fault.node() == 0 ? "" : " of n" + fault.node()));
+            String cells = String.join("</td><td>", name, Glossary.of(fault.kind()), PageTemplate.escape(when(fault)));
+            rows.append(String.format(
+                    Locale.ROOT,
+                    "<tr data-fault=\"%1$d\"><td>f%1$d</td><td>%2$s</td><td>%3$s ms</td>"
+                            + "<td class=\"struck\"></td><td>%4$s</td></tr>\n",
+                    fault.id(),
+                    cells,
+                    Story.millis(fault.forNanos()),
+                    need));
         }
         return rows.toString();
     }

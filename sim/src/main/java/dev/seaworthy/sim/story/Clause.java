@@ -30,10 +30,7 @@ record Clause(long atNanos, RunEvent event, Sentence did, int number, int weight
 
     /** The same clause with more words at its end. */
     Clause withSuffix(Object... words) {
-        Object[] all = new Object[words.length + 1];
-        all[0] = did;
-        System.arraycopy(words, 0, all, 1, words.length);
-        return new Clause(atNanos, event, Sentence.of(all), number, weight);
+        return withText(did, Sentence.of(words));
     }
 
     /** The same clause with other words. */

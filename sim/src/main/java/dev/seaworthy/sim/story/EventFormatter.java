@@ -18,6 +18,7 @@ import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.WatchEvent;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -285,10 +286,8 @@ final class EventFormatter {
             String shape = fault.shape().replace('_', ' ');
             return new WeightedSentence(begins ? BLOW : TURN + 10, sentence("a partition ", shape, of, state(begins)));
         }
-        boolean isEnvironmentFault = fault.kind().equals("loss")
-                || fault.kind().equals("duplication")
-                || fault.kind().equals("delay")
-                || fault.kind().equals("slow_disk");
+        boolean isEnvironmentFault =
+                List.of("loss", "duplication", "delay", "slow_disk").contains(fault.kind());
         String what = switch (fault.kind()) {
             case "loss" -> "message loss";
             case "duplication" -> "message duplication";

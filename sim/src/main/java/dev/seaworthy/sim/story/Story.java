@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -117,16 +118,17 @@ public final class Story {
 
     private static List<Clause> clauses(List<TracedRun.Timed> events, Violation violation) {
         List<Clause> clauses = new ArrayList<>();
-        List<Clause> special = new ArrayList<>(RivalLeaders.of(events, violation));
-        special.addAll(DurabilityTrace.of(events, violation));
-        special.addAll(LostMessages.of(events, violation));
+        Map<Integer, Clause> special = new TreeMap<>();
+        RivalLeaders.of(events, violation).forEach(it -> special.putIfAbsent(it.number(), it));
+        DurabilityTrace.of(events, violation).forEach(it -> special.putIfAbsent(it.number(), it));
+        LostMessages.of(events, violation).forEach(it -> special.putIfAbsent(it.number(), it));
         TreeMap<Integer, Long> committed = new TreeMap<>();
         IrrelevantEvents innocent = new IrrelevantEvents(events, violation);
         long healedAt = -1;
         for (int i = 0; i < events.size(); i++) {
             TracedRun.Timed timed = events.get(i);
             boolean isPast = timed.atNanos() <= violation.atNanos();
-            Clause clause = isPast ? about(special, i) : null;
+            Clause clause = isPast ? special.get(i) : null;
             if (clause == null && isPast && !innocent.isIrrelevant(i)) {
                 clause = EventFormatter.of(timed, i);
             }
@@ -186,15 +188,6 @@ public final class Story {
 
     private static boolean isPlainCommit(Clause clause) {
         return clause.weight() == Clause.STEP && clause.event() instanceof Committed;
-    }
-
-    private static Clause about(List<Clause> clauses, int number) {
-        for (Clause clause : clauses) {
-            if (clause.number() == number) {
-                return clause;
-            }
-        }
-        return null;
     }
 
     /** Whether the clause repeats the previous one of the same node or client. */

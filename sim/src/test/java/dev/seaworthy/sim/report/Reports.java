@@ -62,7 +62,7 @@ final class Reports {
         String message = "storage batch refused, nothing was written: base 6 of term 2";
         List<String> frames =
                 List.of("BatchContract.breach:183", "BatchContract.check:54", "SimStore.write:7", "Replica.flush:238");
-        ThrownException thrown = new ThrownException("java.lang.IllegalStateException", message, frames);
+        ThrownException thrown = new ThrownException("java.lang.IllegalStateException", message, frames, null);
         Sentence story = Sentence.of("java.lang.IllegalStateException: ", message);
         Violation violation = new Violation(new Violated("Crash", "", story, thrown), 0);
         RunRecorder recorder = new RunRecorder(null);
