@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.reference;
 
+import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.HashAt;
@@ -15,17 +16,17 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.User;
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * The part of the {@link KvReference} that knows users and roles. It decides about a range by trying every key at which
@@ -62,14 +63,12 @@ final class AuthReference {
                 return Reason.ROOT_ROLE_MISSING;
             }
             secret = enabled ? secret : enable.secret();
-            return changed(!enabled, () -> enabled = true);
+            return setEnabled(true);
         } else if (command instanceof AuthCommand.Disable) {
             secret = new byte[0];
-            return changed(enabled, () -> enabled = false);
+            return setEnabled(false);
         } else if (command instanceof AuthCommand.AddRole add) {
-            return roles.containsKey(add.name())
-                    ? Reason.ROLE_EXISTS
-                    : changed(true, () -> roles.put(add.name(), ranges()));
+            return roles.putIfAbsent(add.name(), ranges()) != null ? Reason.ROLE_EXISTS : succeed(true);
         } else if (command instanceof AuthCommand.DeleteRole delete) {
             if (enabled && delete.name().equals("root")) {
                 return Reason.ROOT_PROTECTED;
@@ -77,20 +76,20 @@ final class AuthReference {
             if (roles.remove(delete.name()) == null) {
                 return Reason.ROLE_NOT_FOUND;
             }
-            users.replaceAll((name, user) -> updatedUser(user, user.passwordHash(), user.since(), null, delete.name()));
-            return changed(true, () -> {});
+            users.replaceAll((name, user) -> withRoles(user, it -> it.remove(delete.name())));
+            return succeed(true);
         } else if (command instanceof AuthCommand.GrantPermission grant) {
             if (!roles.containsKey(grant.role())) {
                 return Reason.ROLE_NOT_FOUND;
             }
-            return changed(
-                    true, () -> roles.get(grant.role()).put(grant.permission().keys(), grant.permission()));
+            roles.get(grant.role()).put(grant.permission().keys(), grant.permission());
+            return succeed(true);
         } else if (command instanceof AuthCommand.RevokePermission revoke) {
             if (!roles.containsKey(revoke.role())) {
                 return Reason.ROLE_NOT_FOUND;
             }
             Permission revoked = roles.get(revoke.role()).remove(revoke.keys());
-            return revoked == null ? Reason.PERMISSION_NOT_GRANTED : changed(true, () -> {});
+            return revoked == null ? Reason.PERMISSION_NOT_GRANTED : succeed(true);
         }
         return applyToUser(command);
     }
@@ -99,22 +98,17 @@ final class AuthReference {
         if (command instanceof AuthCommand.AddUser add) {
             return users.containsKey(add.name())
                     ? Reason.USER_EXISTS
-                    : changed(
-                            true,
-                            () -> users.put(add.name(), new User(add.name(), add.passwordHash(), List.of(), revision)));
+                    : put(new User(add.name(), add.passwordHash(), List.of(), revision + 1));
         } else if (command instanceof AuthCommand.ChangePassword change) {
             User user = users.get(change.name());
             return user == null
                     ? Reason.USER_NOT_FOUND
-                    : changed(
-                            true,
-                            () -> users.put(
-                                    user.name(), updatedUser(user, change.passwordHash(), revision, null, null)));
+                    : put(new User(user.name(), change.passwordHash(), user.roles(), revision + 1));
         } else if (command instanceof AuthCommand.DeleteUser delete) {
             if (enabled && delete.name().equals("root")) {
                 return Reason.ROOT_PROTECTED;
             }
-            return users.remove(delete.name()) == null ? Reason.USER_NOT_FOUND : changed(true, () -> {});
+            return users.remove(delete.name()) == null ? Reason.USER_NOT_FOUND : succeed(true);
         } else if (command instanceof AuthCommand.GrantRole grant) {
             User user = users.get(grant.user());
             if (user == null) {
@@ -122,10 +116,9 @@ final class AuthReference {
             } else if (!roles.containsKey(grant.role()) && !grant.role().equals("root")) {
                 return Reason.ROLE_NOT_FOUND;
             }
-            return changed(
-                    !user.roles().contains(grant.role()),
-                    () -> users.put(
-                            user.name(), updatedUser(user, user.passwordHash(), user.since(), grant.role(), null)));
+            return user.roles().contains(grant.role())
+                    ? succeed(false)
+                    : put(withRoles(user, it -> it.add(grant.role())));
         }
         AuthCommand.RevokeRole revoke = (AuthCommand.RevokeRole) command;
         User user = users.get(revoke.user());
@@ -136,30 +129,31 @@ final class AuthReference {
         } else if (!user.roles().contains(revoke.role())) {
             return Reason.ROLE_NOT_GRANTED;
         }
-        return changed(
-                true,
-                () -> users.put(
-                        user.name(), updatedUser(user, user.passwordHash(), user.since(), null, revoke.role())));
+        return put(withRoles(user, it -> it.remove(revoke.role())));
     }
 
-    private Reason changed(boolean really, Runnable change) {
-        revision += really ? 1 : 0;
-        if (really) {
-            change.run();
-        }
+    /** Ends a command that has succeeded. Only one that has changed something takes a revision. */
+    private Reason succeed(boolean hasChanged) {
+        revision += hasChanged ? 1 : 0;
         return null;
     }
 
-    /** @param more, less a role to add and one to remove; null for none */
-    private static User updatedUser(User user, String passwordHash, long since, String more, String less) {
+    private Reason setEnabled(boolean wanted) {
+        boolean changes = enabled != wanted;
+        enabled = wanted;
+        return succeed(changes);
+    }
+
+    private Reason put(User user) {
+        users.put(user.name(), user);
+        return succeed(true);
+    }
+
+    /** A copy of the user with changed roles. */
+    private static User withRoles(User user, Consumer<Set<String>> change) {
         TreeSet<String> roles = new TreeSet<>(user.roles());
-        if (more != null) {
-            roles.add(more);
-        }
-        if (less != null) {
-            roles.remove(less);
-        }
-        return new User(user.name(), passwordHash, List.copyOf(roles), since);
+        change.accept(roles);
+        return new User(user.name(), user.passwordHash(), List.copyOf(roles), user.since());
     }
 
     private static TreeMap<KeyRange, Permission> ranges() {
@@ -191,11 +185,6 @@ final class AuthReference {
             return Reason.IDENTITY_OUTDATED;
         }
         return user.roles().contains("root") || permits(user, request, pairs) ? null : Reason.PERMISSION_DENIED;
-    }
-
-    boolean mayRead(String user, KeyRange keys) {
-        User who = users.get(user);
-        return who != null && (who.roles().contains("root") || permits(who, Permission.Access.READ, keys));
     }
 
     private boolean permits(User user, Object request, Iterable<KeyValue> pairs) {
@@ -260,8 +249,7 @@ final class AuthReference {
 
     /** Returns the users and roles in the store's binary format, which its digest covers. */
     byte[] encode() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
+        return Encodable.toBytes(out -> {
             out.writeBoolean(enabled);
             out.writeLong(revision);
             writeSized(out, secret);
@@ -273,10 +261,7 @@ final class AuthReference {
             for (var role : roles.entrySet()) {
                 writeRole(out, role.getKey(), role.getValue().values());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        });
     }
 
     private static void writeUser(DataOutputStream out, User user) throws IOException {

@@ -125,22 +125,12 @@ public final class KvReference {
             compacted = compact.revision();
             return new KvReply.CompactReply(revision());
         }
-        boolean bare = !(command instanceof Transaction);
-        Transaction transaction =
-                bare ? new Transaction(List.of(), List.of((KvOperation) command), List.of()) : (Transaction) command;
         Evaluation turn = new Evaluation(revision(), compacted);
-        Reason reason = turn.rejectionReason(transaction);
-        if (reason != null) {
-            return new Refusal(revision(), compacted, reason);
-        }
-        TransactionReply reply = turn.run(transaction);
-        if (bytesOf(reply) > limits.replyBytesMax()) {
-            return new Refusal(revision(), compacted, Reason.REPLY_TOO_LARGE);
-        }
-        if (turn.wrote) {
+        KvReply reply = turn.answer(command);
+        if (turn.wrote && !(reply instanceof Refusal)) {
             maps.add(turn.map);
         }
-        return bare ? reply.replies().get(0) : reply;
+        return reply;
     }
 
     private KvReply apply(LeaseCommand command, long nowNanos) {
@@ -192,18 +182,8 @@ public final class KvReference {
         }
     }
 
-    /** What the store was like at some time. Opaque and immutable. */
-    public static final class SavedState {
-        private final long revision;
-        private final long compacted;
-        private final AuthReference auth;
-
-        private SavedState(long revision, long compacted, AuthReference auth) {
-            this.revision = revision;
-            this.compacted = compacted;
-            this.auth = auth;
-        }
-    }
+    /** What the store was like at some time. Immutable. */
+    public record SavedState(long revision, long compacted, AuthReference auth) {}
 
     /** Returns the present moment. */
     public SavedState now() {
@@ -230,11 +210,6 @@ public final class KvReference {
         return List.copyOf(maps.get((int) revision).values());
     }
 
-    /** Whether an existing user may read all keys of a range at an earlier moment. */
-    public boolean mayRead(String user, KeyRange keys, SavedState then) {
-        return !then.auth.enabled() || then.auth.mayRead(user, keys);
-    }
-
     /**
      * Returns the reply to a query as of an earlier moment, without checking permissions, given the store's revision
      * and compacted revision at that time.
@@ -248,18 +223,9 @@ public final class KvReference {
                     ? new Refusal(revisionThen, compactedThen, reason)
                     : new KvReply.HashReply(revisionThen, compactedThen, at, hash(new Digest(), at, compactedThen));
         }
-        boolean bare = query instanceof Range;
-        Transaction transaction =
-                bare ? new Transaction(List.of(), List.of((Range) query), List.of()) : (Transaction) query;
-        Reason reason = transaction.isReadOnly() ? turn.rejectionReason(transaction) : Reason.MALFORMED;
-        if (reason != null) {
-            return new Refusal(revisionThen, compactedThen, reason);
-        }
-        TransactionReply reply = turn.run(transaction);
-        if (bytesOf(reply) > limits.replyBytesMax()) {
-            return new Refusal(revisionThen, compactedThen, Reason.REPLY_TOO_LARGE);
-        }
-        return bare ? reply.replies().get(0) : reply;
+        return query instanceof Transaction transaction && !transaction.isReadOnly()
+                ? new Refusal(revisionThen, compactedThen, Reason.MALFORMED)
+                : turn.answer(query);
     }
 
     /** The size of all pairs in a reply: each has a key, a value and four numbers. */
@@ -330,8 +296,21 @@ public final class KvReference {
             return revision > 0 && revision < compactedThen ? Reason.COMPACTED : null;
         }
 
-        Reason rejectionReason(Transaction transaction) {
-            return DuplicateKeyCheck.writesTwice(transaction) ? Reason.DUPLICATE_KEY : objectionInside(transaction);
+        /** @param request a transaction or a single operation */
+        KvReply answer(Object request) {
+            Transaction transaction = request instanceof Transaction whole
+                    ? whole
+                    : new Transaction(List.of(), List.of((KvOperation) request), List.of());
+            Reason reason =
+                    DuplicateKeyCheck.writesTwice(transaction) ? Reason.DUPLICATE_KEY : objectionInside(transaction);
+            if (reason != null) {
+                return new Refusal(start, compactedThen, reason);
+            }
+            TransactionReply reply = run(transaction);
+            if (bytesOf(reply) > limits.replyBytesMax()) {
+                return new Refusal(start, compactedThen, Reason.REPLY_TOO_LARGE);
+            }
+            return request instanceof Transaction ? reply : reply.replies().get(0);
         }
 
         private Reason objectionInside(Transaction transaction) {
