@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * One machine's blobs. Writes are readable at once. Names and bytes become durable independently, once a requested sync
@@ -19,6 +20,8 @@ import java.util.TreeMap;
  * <p>A process accesses the blobs through {@link #open}. Not thread safe.
  */
 public final class SimBlobs {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9-]+");
+
     private final TreeMap<String, Blob> named = new TreeMap<>();
     private final TreeMap<String, Blob> durablyNamed = new TreeMap<>();
     /** Unsynced additions and removals of names, oldest first. */
@@ -229,12 +232,7 @@ public final class SimBlobs {
     }
 
     private static void checkName(String name) {
-        boolean sound = !name.isEmpty() && name.length() <= BlobStore.NAME_MAX;
-        for (int i = 0; i < name.length(); i++) {
-            char letter = name.charAt(i);
-            sound &= letter >= 'a' && letter <= 'z' || letter >= '0' && letter <= '9' || letter == '-';
-        }
-        if (!sound) {
+        if (name.length() > BlobStore.NAME_MAX || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("no blob can be called '" + name + "'");
         }
     }

@@ -151,11 +151,6 @@ public final class SimDisk {
         crash(keep, false, NO_CHANCE);
     }
 
-    /** The machine loses power, and the first lost write may leave a trace. */
-    public void crash(int keep, boolean torn) {
-        crash(keep, torn, NO_CHANCE);
-    }
-
     /**
      * The machine loses power: the first {@code keep} unsynced writes survive and are durable from now on; the others
      * are lost. Writes of slots for which no sync was requested are lost, too, whatever came after them. After that,

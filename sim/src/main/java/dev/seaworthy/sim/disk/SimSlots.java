@@ -4,14 +4,7 @@ import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
 
 /** One process's handle to the slots of a {@link SimDisk}; usable as long as the process's store is. */
-final class SimSlots implements SlotStore {
-    private final SimDisk disk;
-    private final SimStore store;
-
-    SimSlots(SimDisk disk, SimStore store) {
-        this.disk = disk;
-        this.store = store;
-    }
+record SimSlots(SimDisk disk, SimStore store) implements SlotStore {
 
     @Override
     public byte[] read(Slot slot) {

@@ -138,22 +138,10 @@ public final class DurableNode {
                 : disk.installing() != null
                         && !files.differences(disk.installing()).isEmpty();
         if (hasOtherFiles) {
-            workspace
-                    .sink()
-                    .report(
-                            "Checkpoint",
-                            "INSTALLED_OTHER_FILES",
-                            Sentence.node(host.id()),
-                            " installs other files than those of its leader's checkpoint");
+            reportCheckpoint("INSTALLED_OTHER_FILES", " installs other files than those of its leader's checkpoint");
         }
         if (opening != Opening.OF_CHECKPOINT && !files.differences(offlineFiles).isEmpty()) {
-            workspace
-                    .sink()
-                    .report(
-                            "Checkpoint",
-                            "OFFLINE_FILES_DIFFER",
-                            Sentence.node(host.id()),
-                            " starts on other files than those that recover would have read");
+            reportCheckpoint("OFFLINE_FILES_DIFFER", " starts on other files than those that recover would have read");
         }
         instance = new MonitoredDatabase(this, reference, directory);
         switch (opening) {
@@ -174,7 +162,7 @@ public final class DurableNode {
         }
         host.later(lane, () -> {
             pendingWrite = writes ? null : pendingWrite;
-            ranOnFullDisk.put(lane, host.isShortOfSpace());
+            ranOnFullDisk.put(lane, host.usableBytes() < Long.MAX_VALUE);
             work.run();
             host.later(lane, () -> {
                 if (writes && disk.installing() != null) {
@@ -219,14 +207,7 @@ public final class DurableNode {
 
     private void requireVerified(Path checkpoint, String action) {
         if (!verified.remove(checkpoint)) {
-            workspace
-                    .sink()
-                    .report(
-                            "Checkpoint",
-                            "NOT_VERIFIED",
-                            Sentence.node(host.id()),
-                            action,
-                            " a checkpoint that it has not verified");
+            reportCheckpoint("NOT_VERIFIED", action, " a checkpoint that it has not verified");
         }
     }
 
@@ -331,19 +312,16 @@ public final class DurableNode {
         instance = null;
     }
 
+    private void reportCheckpoint(String code, Object... story) {
+        workspace.sink().report("Checkpoint", code, Sentence.node(host.id()), Sentence.of(story));
+    }
+
     private void onNoSpace(String action) {
         if (ranOnFullDisk.get(action.startsWith("receiving") ? StateWorkers.Lane.TRANSFER : StateWorkers.Lane.WRITE)) {
             host.onCheckpointPostponed();
         } else {
-            workspace
-                    .sink()
-                    .report(
-                            "Checkpoint",
-                            "NO_SPACE_WITHOUT_FAULT",
-                            Sentence.node(host.id()),
-                            " lacks space while ",
-                            action,
-                            ", although its disk is not full");
+            reportCheckpoint(
+                    "NO_SPACE_WITHOUT_FAULT", " lacks space while ", action, ", although its disk is not full");
         }
     }
 

@@ -69,7 +69,7 @@ public final class FileImage {
         }
     }
 
-    static void delete(Path directory) {
+    public static void delete(Path directory) {
         try {
             new StateDirectory(directory).delete(directory);
         } catch (IOException e) {

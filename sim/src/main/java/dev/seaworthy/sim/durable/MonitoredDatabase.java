@@ -229,7 +229,7 @@ final class MonitoredDatabase extends RecordedDatabase {
         if (node.host().failsCheckpoint()) {
             throw new InjectedFailure();
         }
-        if (node.host().isOutOfSpace() && !checkpointsLinkFiles()) {
+        if (node.host().usableBytes() == 0 && !checkpointsLinkFiles()) {
             sink.report("Checkpoint", "WRITTEN_WITHOUT_SPACE", name, " copies its database on a full disk");
         }
         node.host().onCalled(Callback.CHECKPOINT);

@@ -28,11 +28,8 @@ public interface NodeHost {
     /** The budget of disk space for the process that starts. */
     SpaceBudget spaceBudget();
 
-    /** Whether a fault has made the disk full. */
-    boolean isShortOfSpace();
-
-    /** Whether a fault has left no space at all. */
-    boolean isOutOfSpace();
+    /** The free space of the disk; {@link Long#MAX_VALUE} unless a fault has made it full. */
+    long usableBytes();
 
     /** A checkpoint has failed through a fault, and will be repeated after a pause. */
     void onCheckpointPostponed();

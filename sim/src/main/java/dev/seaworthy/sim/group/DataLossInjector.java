@@ -11,15 +11,9 @@ import java.util.List;
 import java.util.Objects;
 
 /** Damages the disk of the fragile host while its power is off, and informs the oracles first. */
-final class DataLossInjector {
+record DataLossInjector(World world) {
     private static final byte[] JOURNAL = {'J'};
     private static final byte[] AFTER_JOURNAL = {'K'};
-
-    private final World world;
-
-    DataLossInjector(World world) {
-        this.world = world;
-    }
 
     void inject(Fault fault, SimHost host, DrawSequence draws) {
         if (fault.kind() == FaultKind.WIPE) {

@@ -22,17 +22,16 @@ import dev.seaworthy.server.repair.HostConnection;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.server.repair.Operator;
+import dev.seaworthy.sim.durable.FileImage;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.group.served.DirectConnection;
 import dev.seaworthy.sim.world.World;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -184,11 +183,7 @@ final class DrillOperator implements Operator, AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            Directories.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        FileImage.delete(folder);
     }
 
     /** See {@link DirectConnection.Host#await}. */

@@ -163,13 +163,8 @@ final class DurableReplica implements NodeHost {
     }
 
     @Override
-    public boolean isShortOfSpace() {
-        return machine.disk.volume.usableBytes() < Long.MAX_VALUE;
-    }
-
-    @Override
-    public boolean isOutOfSpace() {
-        return machine.disk.volume.usableBytes() == 0;
+    public long usableBytes() {
+        return machine.disk.volume.usableBytes();
     }
 
     @Override

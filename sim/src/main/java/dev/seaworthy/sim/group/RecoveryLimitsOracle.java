@@ -18,18 +18,12 @@ import java.util.function.Supplier;
  * Makes the calls of a {@link DisasterDrill} that are invalid or exceed a host's limits, and checks that they are
  * refused.
  */
-final class RecoveryLimitsOracle {
+record RecoveryLimitsOracle(World world) {
     private static final int BACKUPS_MAX = 4;
     private static final long NO_HOST = 1_000_000;
 
     /** How often an idle host measures its space. */
     private static final long IDLE_CHECK_NANOS = 1_000_000_000;
-
-    private final World world;
-
-    RecoveryLimitsOracle(World world) {
-        this.world = world;
-    }
 
     /** Asks for one backup too many, and releases them when all calls have ended. */
     void exceedBackups(SimHost host, long groupId) {

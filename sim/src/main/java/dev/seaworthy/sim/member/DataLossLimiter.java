@@ -11,37 +11,19 @@ import java.util.List;
  * the cluster could not be expected to keep its data. This applies to both halves of a joint configuration, to
  * uncommitted configurations, and to requested ones that may still take effect; learners do not count.
  */
-final class DataLossLimiter {
-    private final MemberCluster cluster;
-
-    DataLossLimiter(MemberCluster cluster) {
-        this.cluster = cluster;
-    }
+record DataLossLimiter(MemberCluster cluster) {
 
     /** Whether the member may lose data now. */
     boolean allows(Member victim) {
-        if (!areSafe(cluster.oracles().committedConfiguration(), victim)) {
-            return false;
-        }
         long committed = cluster.oracles().committedConfigurationIndex();
-        List<SimNode> nodes = cluster.nodes();
-        for (int i = 0; i < nodes.size(); i++) {
-            SimNode node = nodes.get(i);
-            if (node.configurationIndex() >= committed && !areSafe(node.configuration(), victim)) {
-                return false;
-            }
-        }
         List<MembershipChange> asked = new ArrayList<>(cluster.operatorDriver().asked());
         if (cluster.served() != null) {
             asked.addAll(cluster.served().asked());
         }
-        for (int i = 0; i < asked.size(); i++) {
-            MembershipChange change = asked.get(i);
-            if (change.expectedIndex() >= committed && !areSafe(change.target(), victim)) {
-                return false;
-            }
-        }
-        return true;
+        return areSafe(cluster.oracles().committedConfiguration(), victim)
+                && cluster.nodes().stream()
+                        .allMatch(it -> it.configurationIndex() < committed || areSafe(it.configuration(), victim))
+                && asked.stream().allMatch(it -> it.expectedIndex() < committed || areSafe(it.target(), victim));
     }
 
     /** Whether a member's disk is gone, or has lost entries that it has not recovered yet. */

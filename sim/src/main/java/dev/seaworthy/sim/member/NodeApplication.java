@@ -242,13 +242,8 @@ final class NodeApplication implements NodeHost {
     }
 
     @Override
-    public boolean isShortOfSpace() {
-        return node.storage().usableBytes() < Long.MAX_VALUE;
-    }
-
-    @Override
-    public boolean isOutOfSpace() {
-        return node.storage().usableBytes() == 0;
+    public long usableBytes() {
+        return node.storage().usableBytes();
     }
 
     @Override

@@ -280,26 +280,17 @@ public final class Operator {
         pauseBriefly(now);
     }
 
+    private void pause(long now, long boundNanos) {
+        int action = current.action().id();
+        wake(now + 1 + draws.below(boundNanos, RandomStream.OPERATOR, action, PAUSE, requests));
+    }
+
     private void pause(long now) {
-        wake(now
-                + 1
-                + draws.below(
-                        electionNanos / 2,
-                        RandomStream.OPERATOR,
-                        current.action().id(),
-                        PAUSE,
-                        requests));
+        pause(now, electionNanos / 2);
     }
 
     private void pauseBriefly(long now) {
-        wake(now
-                + 1
-                + draws.below(
-                        electionNanos / 16,
-                        RandomStream.OPERATOR,
-                        current.action().id(),
-                        PAUSE,
-                        requests));
+        pause(now, electionNanos / 16);
     }
 
     private void wake(long atNanos) {

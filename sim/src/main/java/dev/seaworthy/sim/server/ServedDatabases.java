@@ -6,11 +6,10 @@ import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.sim.durable.FileImage;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import dev.seaworthy.storage.state.StateDirectory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -96,12 +95,8 @@ public final class ServedDatabases {
 
     /** Deletes all files. */
     public void close() {
-        try {
-            if (root != null) {
-                new StateDirectory(root).delete(root);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (root != null) {
+            FileImage.delete(root);
         }
     }
 }

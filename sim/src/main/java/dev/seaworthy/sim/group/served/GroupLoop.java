@@ -9,7 +9,6 @@ import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.RequestOutcome;
-import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.server.api.ApplicationRequest.AwaitEvents;
@@ -17,6 +16,7 @@ import dev.seaworthy.server.api.ApplicationRequest.Query;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.client.SessionWire;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.TreeMap;
@@ -106,13 +106,7 @@ final class GroupLoop {
     private void send(Send send) {
         int node = nodes.get(send.member());
         if (send.call() instanceof MemberCall.Execute execute) {
-            Submit submit = Submit.execute(
-                            execute.session().clusterId(),
-                            execute.session().number(),
-                            execute.sequence(),
-                            execute.firstUnanswered(),
-                            execute.command())
-                    .withVersion(execute.version());
+            Submit submit = SessionWire.request(execute);
             String name = "command " + execute.sequence() + " of session "
                     + execute.session().number();
             attempt(
@@ -143,8 +137,7 @@ final class GroupLoop {
             attempt(
                     send,
                     submission("a session", Submit.open(), this::monitorSession),
-                    it -> new MemberReply.Opened(
-                            new SessionId(ClientNetwork.CLUSTER_ID, it.reply().clientId())));
+                    it -> SessionWire.reply(send.call(), ClientNetwork.CLUSTER_ID, it));
         }
     }
 
