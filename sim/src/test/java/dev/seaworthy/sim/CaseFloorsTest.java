@@ -35,6 +35,7 @@ class CaseFloorsTest {
             case RESTART_KEEPS_QUORUM -> 55;
             case MOVE_ENDS -> 2;
             case SPACE_CAN_BE_FREED -> 40;
+            default -> 1;
         };
     }
 

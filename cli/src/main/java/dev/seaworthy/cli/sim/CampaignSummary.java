@@ -60,7 +60,9 @@ public final class CampaignSummary {
         out.println();
         out.println("Cases judged, and excused:");
         TwoColumnTable columns = new TwoColumnTable();
-        totals.cases().forEach((name, count) -> columns.row(name.replaceFirst(".*?" + Check.SEPARATOR, INDENT), count));
+        totals.cases()
+                .headMap(Check.CELL)
+                .forEach((name, count) -> columns.row(name.replaceFirst(".*?" + Check.SEPARATOR, INDENT), count));
         columns.print(out);
     }
 

@@ -23,8 +23,8 @@ public final class PortfolioOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "The kind of scenarios: calm, everything, swarm, triggered, degraded, slow, durable, groups,"
-                    + " corpus, or default, a mixture.")
+            description = "The kind of scenarios: calm, everything, swarm, triggered, degraded, canary, slow,"
+                    + " durable, groups, corpus, or default, a mixture.")
     private String profile;
 
     @Option(names = "--groups", description = "Simulate only hosts with many Raft groups: the profile groups.")

@@ -25,4 +25,8 @@ public final class FairShare {
     public void take(long bytes) {
         freeBytes -= bytes;
     }
+
+    long freeBytes() {
+        return freeBytes;
+    }
 }

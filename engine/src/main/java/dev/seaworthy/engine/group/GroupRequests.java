@@ -180,4 +180,9 @@ public final class GroupRequests {
         }
         return 0;
     }
+
+    /** The memory that pending requests hold, in bytes. */
+    public long heldBytes() {
+        return host.options.memoryPartBytes() - host.requestMemory.freeBytes();
+    }
 }

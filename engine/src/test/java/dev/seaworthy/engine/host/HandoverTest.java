@@ -3,6 +3,7 @@ package dev.seaworthy.engine.host;
 import static dev.seaworthy.engine.host.ThreeReplicas.CURRENT;
 import static dev.seaworthy.engine.host.ThreeReplicas.MEMBERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -115,6 +116,24 @@ class HandoverTest {
         assertTrue(MEMBERS.stream()
                 .map(it -> cluster.node(it.nodeId()))
                 .anyMatch(it -> it.lastApplied().term() > term));
+    }
+
+    @Test
+    void preferredVoterThatReturnsTheLeadershipIsPassedOverForAWhile() {
+        cluster.start(CURRENT);
+        assertTrue(prefersNode2());
+        cluster.node(2).transferLeadership(1, outcome -> {});
+
+        cluster.run(4_000);
+        assertFalse(prefersNode2());
+        cluster.run(1_000);
+        assertTrue(prefersNode2());
+    }
+
+    private boolean prefersNode2() {
+        cluster.node(1).leadership().onPreferred(cluster.millis * ThreeReplicas.MILLI, MEMBERS.get(1));
+        cluster.run(100);
+        return cluster.leads(2);
     }
 
     private List<TransferOutcome> transferTo(long nodeId) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.server;
 
+import static dev.seaworthy.server.TestCluster.LIMITS;
 import static dev.seaworthy.server.TestCluster.MILLI;
 import static dev.seaworthy.server.TestCluster.TIMEOUT;
 import static dev.seaworthy.server.TestCluster.put;
@@ -20,9 +21,11 @@ import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.port.ServerLimits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Writes through node 2, while node 1 leads at first. */
@@ -184,5 +187,52 @@ class ForwardingTest {
         cluster.heal();
 
         assertNull(cluster.await(cluster.submit(2, put("k", 1), 0, token)).cause());
+    }
+
+    @Test
+    void chunksOfAResultTakeOneRoundTripEach() {
+        cluster.call(1, put("k", 5_000));
+        Pending<KvReply> write = cluster.submit(2, put("k", 1));
+
+        cluster.run(40 * MILLI);
+
+        assertEquals(1, write.outcomes.size());
+    }
+
+    @Test
+    void lostChunkIsRequestedAgainWithinTwoPolls() {
+        cluster.call(1, put("k", 5_000));
+        List<Sent> chunks = new ArrayList<>();
+        cluster.delivers = sent -> !(sent.isForwarding() && sent.from() == 1 && chunks.add(sent) && chunks.size() == 3);
+        Pending<KvReply> write = cluster.submit(2, put("k", 1));
+
+        cluster.run(40 * MILLI);
+        assertEquals(List.of(), write.outcomes);
+        cluster.run(200 * MILLI);
+        assertEquals(1, write.outcomes.size());
+    }
+
+    @Test
+    void writesBehindAFullWindowLeaveAsSoonAsItHasSpace() {
+        ServerLimits.Calls calls = new ServerLimits.Calls(TIMEOUT, 50 * MILLI, 100, 1_000, TIMEOUT, TIMEOUT);
+        TestCluster roomy = new TestCluster(new ServerLimits(
+                calls,
+                LIMITS.responses(),
+                LIMITS.forwarding(),
+                LIMITS.leases(),
+                LIMITS.users(),
+                LIMITS.storeBytesMax()));
+        List<Pending<KvReply>> writes = IntStream.range(0, 20)
+                .mapToObj(i -> roomy.submit(2, put("k" + i, 3_000)))
+                .toList();
+
+        roomy.run(50 * MILLI);
+
+        assertEquals(
+                20,
+                writes.stream()
+                        .flatMap(it -> it.outcomes.stream())
+                        .filter(it -> it.cause() == null)
+                        .count());
     }
 }

@@ -106,6 +106,7 @@ final class TestCluster {
     long now;
     private final StoreLimits storeLimits;
     private final DigestOptions digests;
+    private final ServerLimits serverLimits;
 
     private final List<Node> nodes = new ArrayList<>();
     private List<Sent> flying = new ArrayList<>();
@@ -121,7 +122,7 @@ final class TestCluster {
     }
 
     TestCluster(CompactionPolicy compaction, boolean isNew, StoreLimits storeLimits) {
-        this(compaction, isNew, storeLimits, id -> null, DigestOptions.DEFAULT);
+        this(compaction, isNew, storeLimits, id -> null, DigestOptions.DEFAULT, LIMITS);
         electFirstNode();
     }
 
@@ -131,7 +132,12 @@ final class TestCluster {
     }
 
     TestCluster(LongFunction<StateMachine> applications, DigestOptions digests) {
-        this(null, false, StoreLimits.DEFAULT, applications, digests);
+        this(null, false, StoreLimits.DEFAULT, applications, digests, LIMITS);
+    }
+
+    TestCluster(ServerLimits serverLimits) {
+        this(null, false, StoreLimits.DEFAULT, id -> null, DigestOptions.DEFAULT, serverLimits);
+        electFirstNode();
     }
 
     private TestCluster(
@@ -139,7 +145,9 @@ final class TestCluster {
             boolean isNew,
             StoreLimits storeLimits,
             LongFunction<StateMachine> applications,
-            DigestOptions digests) {
+            DigestOptions digests,
+            ServerLimits serverLimits) {
+        this.serverLimits = serverLimits;
         this.digests = digests;
         this.storeLimits = storeLimits;
         Configuration members = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
@@ -281,7 +289,7 @@ final class TestCluster {
                     new ServerOptions(
                             7,
                             id,
-                            LIMITS,
+                            serverLimits,
                             new TreeMap<>(),
                             new TreeMap<>(),
                             ServerOptions.Advertised.DEFAULT,

@@ -5,14 +5,18 @@ import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.StepSink;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
+import dev.seaworthy.sim.scenario.Hazards;
 import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 
 /** The simulator of this module, running the engine that this class is linked against. */
 public final class RaftSimulator implements Simulator {
-    /** One of so many consecutive seeds of the default mixture has hosts. */
-    private static final int SEEDS_PER_HOSTS = 20;
+    /** Of so many consecutive seeds of the default mixture, three have hosts, and every fifth is a canary run. */
+    private static final int PERIOD = 20;
+
+    private static final Portfolio CANARIES = new Portfolio(0, Profile.CANARY, Hazards.ALL);
 
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
@@ -20,11 +24,13 @@ public final class RaftSimulator implements Simulator {
                 && portfolio.profile() == null
                 && portfolio.recipe() == null
                 && portfolio.hazards().areAll();
-        boolean hasHosts = mixed && Math.floorMod(seed + 1, SEEDS_PER_HOSTS) == 0;
-        return hasHosts
-                ? GroupScenarioGenerator.generate(
-                        seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.IN_MIXTURE)
-                : ScenarioGenerator.generate(seed, portfolio);
+        return switch (mixed ? Math.floorMod(seed, PERIOD) : -1) {
+            case 9, 13, 19 ->
+                GroupScenarioGenerator.generate(
+                        seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.IN_MIXTURE);
+            case 0, 5, 10, 15 -> ScenarioGenerator.generate(seed, CANARIES);
+            default -> ScenarioGenerator.generate(seed, portfolio);
+        };
     }
 
     @Override

@@ -13,6 +13,8 @@ import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -293,6 +295,15 @@ public final class DurableNode {
     /** Whether the database durably has all commands up to this index. */
     public boolean hasSynced(long index) {
         return reference.log().lastCommandUpTo(index) <= syncedIndex;
+    }
+
+    /** As a host does when it has closed a database, and keeps running. */
+    public void deleteCheckpoints() {
+        try {
+            disk.files().deleteCheckpoints();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Whether files of one of its own checkpoints exist. */

@@ -11,12 +11,11 @@ import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.group.GroupHistory.Proposal;
 import dev.seaworthy.sim.group.served.AttemptMonitor;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
 
 /** Observes one attempt at one process, and informs the oracles of its group. */
 final class CallMonitor implements AttemptMonitor {
-    /** An attempt without a reply is judged after so many longest election timeouts. */
-    private static final int PATIENCE_TIMEOUTS = 2;
 
     private final HostCluster cluster;
     private final HostProcess process;
@@ -56,7 +55,7 @@ final class CallMonitor implements AttemptMonitor {
         boolean reads = operation != null && operation.request() == ClientRequest.Kind.READ;
         read = reads && !waitsForCatalog ? world.outcomes().read(node, arrivedNanos) : null;
 
-        world.checkAfter(PATIENCE_TIMEOUTS * world.timeoutNanos(), () -> time(null));
+        world.checkAfter(TimeBound.REACTION.nanos(world.scenario()), () -> time(null));
     }
 
     @Override

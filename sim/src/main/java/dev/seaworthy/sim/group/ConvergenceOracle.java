@@ -78,6 +78,11 @@ final class ConvergenceOracle {
         if (request != null) {
             return new Defect(world, "NO_OUTCOME", "n" + host.id + " owes the outcome of " + request);
         }
+        host.hardware.watchBudget("disk space", host.disk.budget::reservedBytes);
+        host.hardware.watchBudget("requests", host.process.host().requests()::heldBytes);
+        if (host.hardware.heldBudget().isPresent()) {
+            return new Defect(world, "BUDGET_HELD", host.hardware.heldBudget().get());
+        }
         List<StoredReplica> replicas = host.disk.registered();
         List<ReplicaId> owners =
                 new ArrayList<>(replicas.stream().map(replica -> replica.id).toList());

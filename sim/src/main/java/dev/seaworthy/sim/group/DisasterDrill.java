@@ -149,7 +149,8 @@ final class DisasterDrill implements DrillOperator.Disaster {
     }
 
     private void create(long groupId) {
-        List<Long> nodeIds = groupId == 1 && draws.percent(60) ? idsOf(survivors) : someSurvivors();
+        List<Long> nodeIds =
+                groupId == 1 && draws.percent(survivors.size() > 3 ? 85 : 60) ? idsOf(survivors) : someSurvivors();
         survivors.get(0).process.execute(it -> it.createGroup(groupId, nodeIds, outcome -> {}));
     }
 
@@ -172,7 +173,8 @@ final class DisasterDrill implements DrillOperator.Disaster {
     private void loseHosts() {
         limits.exceedBackups(draws.oneOf(survivors), groupIds.get(0));
         pause(2);
-        boolean diverges = draws.percent(50);
+        // Logs that differ matter only if two replicas survive.
+        boolean diverges = draws.percent(survivors.size() > 3 ? 75 : 50);
         SimHost lagging = diverges ? deposeLeader() : draws.oneOf(survivors);
         lagging.crash();
         pause(diverges ? 4 * RETRY_TIMEOUTS : 2);

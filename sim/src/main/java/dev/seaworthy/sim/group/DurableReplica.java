@@ -94,6 +94,7 @@ final class DurableReplica implements NodeHost {
                 onDeleted.run();
             } else {
                 endDatabase(false);
+                database.deleteCheckpoints();
             }
             lifeCycle.onStepDone();
         });

@@ -2,11 +2,10 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Checks that the settled majority of a group begins an election soon after the loss of its leader, whatever happens to
@@ -14,9 +13,6 @@ import java.util.Objects;
  */
 final class FailoverOracle {
     static final String FAILOVER = "Failover";
-
-    /** One election timeout to notice the loss, and one in case the first pre-vote comes too early for the others. */
-    private static final int FAILOVER_TIMEOUTS = 2;
 
     /**
      * The group at a check. The loss of a leader resets the model of service, so this keeps what that said before.
@@ -43,11 +39,12 @@ final class FailoverOracle {
         int leader = group.oracles.leader();
         last = null;
         if (leader != 0 && group.service.isSettled(leader, world.now())) {
-            RaftCore core = group.service.replica(leader).core();
-            List<Member> settled = core.configuration().voters().stream()
+            Configuration members = group.oracles.committedConfiguration();
+            List<Member> settled = members.voters().stream()
                     .filter(voter -> group.service.isSettled((int) voter.nodeId(), world.now()))
                     .toList();
-            last = new Service(world.now(), leader, core.term(), core.configuration(), settled);
+            last = new Service(
+                    world.now(), leader, group.oracles.ghost().hardState(leader).term(), members, settled);
         }
     }
 
@@ -63,7 +60,7 @@ final class FailoverOracle {
             return;
         }
         long disturbances = world.disturbances().count(node);
-        long boundNanos = FAILOVER_TIMEOUTS * world.timeoutNanos()
+        long boundNanos = TimeBound.REACTION.nanos(world.scenario())
                 + 2 * cluster.spec.limits().heartbeatNanos();
         world.after(boundNanos, () -> {
             boolean mayHaveReturned = disturbances != world.disturbances().count(node);
@@ -81,9 +78,8 @@ final class FailoverOracle {
 
     private boolean hasTermAfter(long term) {
         return cluster.hosts.stream()
-                .map(host -> group.service.replica(host.id))
-                .filter(Objects::nonNull)
-                .anyMatch(replica -> replica.core().term() > term);
+                .anyMatch(it -> group.hasOpened(it.id)
+                        && group.oracles.ghost().hardState(it.id).term() > term);
     }
 
     /** Whether the followers that have had no fault and no change of members since then are a quorum. */
@@ -93,6 +89,10 @@ final class FailoverOracle {
                         && before.settled().contains(voter)
                         && group.isSound(voter)
                         && world.disturbances().healthyNanos((int) voter.nodeId()) > world.now() - before.nanos()
-                        && group.running(voter).core().configuration().equals(before.configuration()));
+                        && group.service
+                                .model
+                                .monitor()
+                                .configuration((int) voter.nodeId())
+                                .equals(before.configuration()));
     }
 }

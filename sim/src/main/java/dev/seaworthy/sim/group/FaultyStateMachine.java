@@ -28,7 +28,8 @@ record FaultyStateMachine(StateMachine inner, ReplicaMonitor replica)
 
     @Override
     public DigestSource digestSource() {
-        return replica.divergences()
+        return replica.service()
+                .divergences()
                 .onStarting(replica.process.machine.id, DigestSource.of(inner), replica.process.digests.policy());
     }
 

@@ -83,7 +83,6 @@ final class GroupGhost implements DurableView, ViolationSink {
     final DurableGroup durable;
 
     final LeadershipOracle leadership;
-    final GroupCalmMonitor calm;
     final GroupServiceOracle service;
 
     /** How many turns its replicas have had. */
@@ -95,14 +94,8 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** How many clients flood it. */
     int flooders;
 
-    /** Whether the last request to take over the leadership has reached a replica. */
-    boolean timeoutNowDelivered;
-
     /** The size of the largest snapshot that each member has been sent a chunk of. */
     final TreeMap<Member, Long> snapshotBytes = new TreeMap<>();
-
-    /** By node, how many chunks of snapshots and blocks of checkpoints it has been sent. */
-    final long[] chunks;
 
     /** By node, how often the operator has asked its host for a snapshot. */
     final int[] snapshotRequests;
@@ -147,7 +140,6 @@ final class GroupGhost implements DurableView, ViolationSink {
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];
         appliedIndexes = new long[replicas.length];
-        chunks = new long[replicas.length];
         snapshotRequests = new int[replicas.length];
         targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos(), this);
@@ -170,8 +162,6 @@ final class GroupGhost implements DurableView, ViolationSink {
         leadership = new LeadershipOracle(
                 this, node -> cluster.host(node).process.replicas.get(id).appliedIndex());
         service = new GroupServiceOracle(cluster, this);
-        calm = new GroupCalmMonitor(cluster, this);
-        calm.start();
     }
 
     private static ApplicationLimits smallSessionTable(DrawSequence draws) {
@@ -268,16 +258,20 @@ final class GroupGhost implements DurableView, ViolationSink {
         activeNanos = world.now();
     }
 
-    void onChange() {
+    /** The group itself has changed its leader, or the state of a replica. */
+    void onOwnChange() {
         onActivity();
         changedNanos = world.now();
-        service.model.disturb(Disturbances.ALL);
+    }
+
+    /** The operator, a flood or a fault holds up the group. */
+    void onChange() {
+        onChange(Disturbances.ALL);
     }
 
     /** The same for what concerns one replica. It does not keep a majority without that replica from serving. */
     void onChange(int node) {
-        onActivity();
-        changedNanos = world.now();
+        onOwnChange();
         service.model.disturb(node);
     }
 

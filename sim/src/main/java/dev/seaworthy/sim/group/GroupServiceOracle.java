@@ -2,51 +2,37 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.group.GroupReply;
-import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.Oracles;
-import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.sim.service.ElectionMonitor;
 import dev.seaworthy.sim.service.LogCacheOracle;
-import dev.seaworthy.sim.service.LogLengthOracle;
 import dev.seaworthy.sim.service.ReplicaSet;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
+import java.util.List;
 
 /**
  * Checks that the healthy majority of a group elects a leader, serves and moves, whatever happens to the other hosts
  * and groups.
  */
 final class GroupServiceOracle implements ReplicaSet {
-    /**
-     * In how many election timeouts each step of a move must follow the one before, or the last chunk of a snapshot.
-     */
-    private static final int MOVE_STEP_TIMEOUTS = 12;
-
-    /** A replica is settled when it has served for so many election timeouts. */
-    private static final int SETTLE_TIMEOUTS = 2;
 
     final ServiceModel model;
-    final ElectionMonitor elections;
     final FailoverOracle failover;
 
     private final World world;
     private final HostCluster cluster;
     private final GroupGhost group;
-    private final LogLengthOracle logs;
 
     /** The leader that a command has reached while its disk was full; 0 for none. */
     private int calledWhileFull;
-
-    /** When the group last had an excuse for not ending a move, or none to end. */
-    private long moveExcusedNanos;
 
     /** Since when the group must have raised its version, because all members had served. It never falls. */
     private long negotiatedNanos = Long.MAX_VALUE;
@@ -56,9 +42,7 @@ final class GroupServiceOracle implements ReplicaSet {
         this.group = group;
         world = cluster.world();
         model = new ServiceModel(world, this);
-        elections = new ElectionMonitor(world, model);
         failover = new FailoverOracle(cluster, group);
-        logs = new LogLengthOracle(world, model);
     }
 
     /** Called twice per election timeout. */
@@ -66,13 +50,11 @@ final class GroupServiceOracle implements ReplicaSet {
         int leader = group.oracles.leader();
         calledWhileFull = leader == calledWhileFull && isFull(leader) ? leader : 0;
         model.check();
-        elections.check();
         failover.check();
         if (negotiatedNanos == Long.MAX_VALUE && isWhollySettled(world.now())) {
             negotiatedNanos = world.now();
         }
         checkMove();
-        checkLogs();
         checkCaches(leader);
     }
 
@@ -80,7 +62,7 @@ final class GroupServiceOracle implements ReplicaSet {
     private void checkCaches(int leader) {
         for (SimHost host : cluster.hosts) {
             if (replica(host.id) != null && (host.id == leader || isSettled(host.id, world.now()))) {
-                boolean leads = replica(host.id).core().role() == RoleName.LEADER;
+                boolean leads = model.monitor().leaderOf(host.id) == host.id;
                 LogCacheOracle.check(
                         this, host.id, leads ? cluster.spec.options().memoryPartBytes() : 0);
             }
@@ -89,7 +71,7 @@ final class GroupServiceOracle implements ReplicaSet {
 
     /** Whether a replica had served for a while at this time, as part of a majority, and has done so since. */
     boolean isSettled(int node, long nanos) {
-        return model.servingSinceNanos(node) <= nanos - SETTLE_TIMEOUTS * world.timeoutNanos();
+        return model.servingSinceNanos(node) <= nanos - TimeBound.REACTION.nanos(world.scenario());
     }
 
     /** The same for all members, and without a flood. */
@@ -99,38 +81,21 @@ final class GroupServiceOracle implements ReplicaSet {
                         .allMatch(it -> isSettled((int) it.nodeId(), nanos) && model.runs(it));
     }
 
-    private void checkLogs() {
-        for (SimHost host : cluster.hosts) {
-            if (replica(host.id) != null && !isPaused(host.id)) {
-                ReplicaMonitor running = host.process.running(group.id);
-                boolean sendsCheckpoint = group.durable != null
-                        && host.id == group.oracles.leader()
-                        && world.now() - host.process.snapshotRate.sentNanos()
-                                < NodeHost.CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos();
-                logs.check(host.id, running.firstIndex(), running.turns.compactableIndex(), sendsCheckpoint);
-            }
-        }
-    }
-
     private void checkMove() {
-        if (group.placement() == null || !group.placement().moving() || !world.judges(Check.MOVE_ENDS, moveExcuse())) {
-            moveExcusedNanos = world.now();
-        } else if (world.now()
-                        - Math.max(
-                                moveExcusedNanos,
-                                Math.max(
-                                        group.changedNanos,
-                                        cluster.host(group.oracles.leader())
-                                                .process
-                                                .snapshotRate
-                                                .sentNanos()))
-                > MOVE_STEP_TIMEOUTS * world.timeoutNanos()) {
-            group.report(
-                    ServiceBounds.AVAILABILITY,
-                    "MOVE_STUCK",
-                    "a majority and all new hosts are healthy, but the move to ",
-                    group.placement().hosts(),
-                    " does not go on");
+        if (group.placement() != null && group.placement().moving()) {
+            String excuse = moveExcuse();
+            long chunkNanos = excuse == null
+                    ? cluster.host(group.oracles.leader()).process.snapshotRate.sentNanos()
+                    : 0;
+            model.obligations()
+                    .pending(
+                            Obligation.MOVE,
+                            List.of(group.placement(), group.oracles.committedConfigurationIndex(), chunkNanos),
+                            excuse,
+                            0,
+                            "the move to the healthy hosts ",
+                            group.placement().hosts(),
+                            " does not go on");
         }
     }
 
@@ -175,9 +140,11 @@ final class GroupServiceOracle implements ReplicaSet {
                         || cluster.upgrades() && arrivedNanos < group.history.upgradedNanos + world.timeoutNanos());
         String excuse =
                 awaitsVersions ? "a broken member may run a release without the feature" : excuse(node, arrivedNanos);
-        if (world.judges(Check.CALL_SUCCEEDS, excuse) && !redirected && !(reply instanceof GroupReply.Done)) {
+        if (world.judges(Check.CALL_SUCCEEDS, excuse, "a group")
+                && !redirected
+                && !(reply instanceof GroupReply.Done)) {
             group.report(
-                    ServiceBounds.AVAILABILITY,
+                    Obligation.AVAILABILITY,
                     "NOT_SERVED",
                     "a majority is healthy, but ",
                     Sentence.node(node),
@@ -190,12 +157,6 @@ final class GroupServiceOracle implements ReplicaSet {
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     String excuse(int node, long arrivedNanos) {
         String excuse = model.excuse(node, arrivedNanos);
-        if (excuse == null
-                && replica(node).core().role() == RoleName.LEADER
-                && replica(node).core().status().transferTarget() != null) {
-            // A host begins transfers by itself.
-            return "the majority is settling";
-        }
         return excuse == null && (group.flooders > 0 || cluster.port(node).isOutOfBudget())
                 ? "a queue or a budget is exhausted"
                 : excuse;
@@ -247,5 +208,26 @@ final class GroupServiceOracle implements ReplicaSet {
     @Override
     public boolean isPaused(int node) {
         return cluster.host(node).process.isPaused();
+    }
+
+    @Override
+    public long firstIndex(int node) {
+        return cluster.host(node).process.running(group.id).firstIndex();
+    }
+
+    @Override
+    public long compactableIndex(int node) {
+        return cluster.host(node).process.running(group.id).turns.compactableIndex();
+    }
+
+    /** The transfers of a host take turns, and each replica has at most one. */
+    @Override
+    public long rateLimitNanos(int node) {
+        long bytes = (long) cluster.groups.size()
+                * group.nodes()
+                * cluster.spec.limits().chunkBytesMax();
+        boolean sends = world.now() - cluster.host(node).process.snapshotRate.sentNanos()
+                < TimeBound.REACTION.nanos(world.scenario());
+        return sends ? bytes * 1_000_000_000L / cluster.spec.options().snapshotBytesPerSecond() : 0;
     }
 }

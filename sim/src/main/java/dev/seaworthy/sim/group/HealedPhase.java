@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.sim.group.ConvergenceOracle.Defect;
 import dev.seaworthy.sim.oracle.LivenessOracle;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -11,8 +12,6 @@ import java.util.TreeSet;
  * again, give a backup of a database, and ignore the removed hosts.
  */
 final class HealedPhase {
-    /** A transfer that has failed keeps the leader of its group for 30 of these. */
-    private static final int CONVERGENCE_TIMEOUTS_MAX = 120;
 
     private static final int INSPECTIONS_PER_TIMEOUT = 4;
 
@@ -69,7 +68,7 @@ final class HealedPhase {
             Defect defect = firstDefect().orElse(null);
             if (defect == null) {
                 then.run();
-            } else if (world.now() - sinceNanos < CONVERGENCE_TIMEOUTS_MAX * world.timeoutNanos() + snapshotNanos()) {
+            } else if (world.now() - sinceNanos < TimeBound.BALANCE.nanos(world.scenario()) + snapshotNanos()) {
                 awaitRest(sinceNanos, then);
             } else {
                 defect.sink()
@@ -78,7 +77,7 @@ final class HealedPhase {
                                 defect.code(),
                                 defect.story(),
                                 ", ",
-                                CONVERGENCE_TIMEOUTS_MAX,
+                                TimeBound.BALANCE.units(),
                                 " election timeouts after the last fault");
             }
         });

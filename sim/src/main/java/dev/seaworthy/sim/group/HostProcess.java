@@ -325,7 +325,7 @@ final class HostProcess implements HostObserver {
             world.faults().countFault(FaultKind.READ_ERROR);
             world.disturbances().occur(machine.id);
         } else if (code == HaltCode.DIVERGED) {
-            replica.divergences().onHalted(machine.id, replica.core().hardState());
+            replica.service().divergences().onHalted(machine.id, replica.core().hardState());
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }

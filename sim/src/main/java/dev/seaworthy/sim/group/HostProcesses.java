@@ -49,8 +49,8 @@ record HostProcesses(World world, HostCluster cluster) implements Processes {
     public long heardNanos(int node) {
         HostProcess process = cluster.host(node).process;
         boolean needsNoOther = process.replicas.values().stream()
-                .map(ReplicaMonitor::core)
-                .anyMatch(core -> core != null && core.configuration().isQuorum(core.self()::equals));
+                .anyMatch(it -> it.isRunning()
+                        && it.service().monitor().configuration(node).isQuorum(it.id.member()::equals));
         return needsNoOther ? world.now() : process.heardNanos;
     }
 
@@ -60,19 +60,28 @@ record HostProcesses(World world, HostCluster cluster) implements Processes {
     }
 
     @Override
-    public boolean mustServe(int node) {
+    public boolean mustServe(int node, boolean wasReady) {
         SimHost host = cluster.host(node);
         // A halted replica counts until its own host learns of the removal.
         List<Long> known = host.process.host().placementsAfter(GroupCatalog.GROUP_ID, Integer.MAX_VALUE).stream()
                 .filter(it -> it.replicaOn(host.member()) != null)
                 .map(GroupPlacement::groupId)
                 .toList();
-        return cluster.groups.values().stream()
-                .filter(group -> group.isCatalog()
-                        || host.process.running(group.id) != null
+        List<GroupGhost> own = cluster.groups.values().stream()
+                .filter(group -> !group.isCatalog())
+                .filter(group -> host.process.running(group.id) != null
                         || known.contains(group.id)
                         || group.placement() != null && group.placement().replicaOn(host.member()) != null)
-                .allMatch(group -> group.service.excuse(node, world.now()) == null);
+                .toList();
+        long serving = own.stream()
+                .filter(group -> group.service.excuse(node, world.now()) == null)
+                .count();
+        GroupGhost catalog = cluster.groups.get(GroupCatalog.GROUP_ID);
+        // Once it has started, neither the catalog nor a minority of its groups may take it out of service.
+        return serving == own.size() && catalog.service.excuse(node, world.now()) == null
+                || wasReady
+                        && 2 * serving > own.size()
+                        && catalog.service.model.monitor().configuration(node).contains(host.member());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
@@ -16,8 +17,6 @@ final class RemovedHostOracle {
 
     /** No other process of a machine has this number. */
     private static final int PROCESS_NUMBER = 1_000_000;
-
-    private static final int TIMEOUTS = 3;
 
     private final World world;
     private final HostCluster cluster;
@@ -51,7 +50,7 @@ final class RemovedHostOracle {
             return;
         }
         long elections = electionsOfLiveGroups();
-        world.checkAfter(TIMEOUTS * world.timeoutNanos(), () -> {
+        world.checkAfter(TimeBound.RETRIES.nanos(world.scenario()), () -> {
             if (machine.process != null && machine.process.host().status().groups() > 0) {
                 world.report(REMOVED_HOST, "STILL_RUNS", Sentence.node(node), " runs its old replicas");
             } else if (electionsOfLiveGroups() != elections) {

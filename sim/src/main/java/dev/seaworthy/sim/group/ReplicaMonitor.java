@@ -15,10 +15,8 @@ import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
-import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
@@ -39,8 +37,8 @@ import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
-import dev.seaworthy.sim.service.DivergenceOracle;
 import dev.seaworthy.sim.service.ProtocolMonitor;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
@@ -87,10 +85,8 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     private boolean running;
     private boolean halted;
 
-    private boolean transferring;
     private boolean diskFull;
     private long appliedIndex;
-    private long electedNanos;
 
     /** Whether it has changed its hard state or removed entries, and its disk may not show that yet. */
     private boolean awaitsDisk;
@@ -106,10 +102,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
         stored = process.machine.disk.replica(id);
 
         turns = new TurnMonitor(this);
-        triggers = new ProtocolTriggers(event -> {
-            world.faults().onEvent(event, node);
-            group.service.elections.onEvent(event);
-        });
+        triggers = new ProtocolTriggers(event -> world.faults().onEvent(event, node));
         if (group.isCatalog()) {
             state = () -> new StateDigest(0, placements().hashCode());
         }
@@ -216,20 +209,19 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     private void noteEffect(Effect effect) {
         if (effect instanceof Effect.SaveHardState || effect instanceof Effect.TruncateLog) {
             awaitsDisk = true;
-            group.onChange(node);
+            group.onOwnChange();
         } else if (effect instanceof Effect.CompactLog compaction) {
             onSnapshotUsed(compaction.snapshot());
         } else if (effect instanceof Effect.InstallSnapshot install) {
             awaitsDisk = true;
-            group.onChange(node);
+            group.onOwnChange();
             onSnapshotUsed(install.snapshot());
         } else if (effect instanceof Effect.AppendOwn append && append.configuration() != null) {
             onConfigurationAppended(append.configuration());
         } else if (effect instanceof Effect.ChangeRole change) {
             onRoleChanged(change);
         } else if (effect instanceof Effect.EndTransfer) {
-            noteUndeliveredTransfer();
-            transferring = false;
+            group.onOwnChange();
         }
     }
 
@@ -242,7 +234,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     /** A host requests the changes of its groups itself. {@link GroupGhost} compares them with the catalog. */
     private void onConfigurationAppended(Configuration next) {
-        group.onChange();
+        group.onOwnChange();
         if (!group.isCatalog()) {
             Configuration target = next.isJoint() ? ConfigurationChange.left(next) : next;
             oracles.membershipAsked(
@@ -255,12 +247,8 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
             group.service.failover.onLost(node);
         }
         if (triggers.isLeading() || change.role() == RoleName.LEADER || change.role() == RoleName.CANDIDATE) {
-            group.onChange();
+            group.onOwnChange();
         }
-        if (change.reason() == Reason.DISK_STALLED) {
-            group.calm.onSteppedDownForItsDisk(node, electedNanos);
-        }
-        electedNanos = change.role() == RoleName.LEADER ? world.now() : electedNanos;
     }
 
     @Override
@@ -312,42 +300,22 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     @Override
     public void onSent(Message message) {
         if (message instanceof Message.InstallSnapshot chunk) {
-            group.onChange((int) chunk.to().nodeId());
+            group.onOwnChange();
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
-            process.snapshotRate.onSent(group, chunk.to(), chunk.chunk().bytes());
+            process.snapshotRate.onSent(chunk.chunk().bytes());
         } else if (message instanceof Message.TimeoutNow) {
-            // A leader that steps down sends one too, but waits for nothing.
-            transferring = replica.core().status().transferTarget() != null;
-            group.timeoutNowDelivered = false;
-            group.onChange();
+            group.onOwnChange();
         }
-        noteUndeliveredTransfer();
         cluster.timing.onSent(group, node, message);
     }
 
     @Override
-    public DivergenceOracle divergences() {
-        return group.service.model.divergences();
+    public ServiceModel service() {
+        return group.service.model;
     }
 
     void checkForStall() {
         protocol.onTurnEnded();
-    }
-
-    @Override
-    public void onProbe(Enum<?> probe) {
-        if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
-            group.onChange();
-        } else if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
-            group.service.elections.onSlowLeaderReplaced(node);
-        }
-    }
-
-    /** The request is sent once. If the network has lost it, the group is disturbed until the transfer times out. */
-    private void noteUndeliveredTransfer() {
-        if (transferring && !group.timeoutNowDelivered) {
-            group.onChange();
-        }
     }
 
     @Override
@@ -358,7 +326,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     @Override
     public void onReceived(Message message) {
         turns.onReceived(message);
-        group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
     }
 
     @Override

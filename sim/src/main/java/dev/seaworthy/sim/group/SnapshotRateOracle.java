@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Limits;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameException;
@@ -31,7 +30,6 @@ final class SnapshotRateOracle {
     private final long burstNanos;
     private double excessBytes;
     private long sentNanos;
-    private long chunks;
 
     /** For how long injected failures have recently held admitted chunks back, and until when those may be sent. */
     private long heldNanos;
@@ -54,11 +52,6 @@ final class SnapshotRateOracle {
         return sentNanos;
     }
 
-    /** How many chunks and blocks it has sent. */
-    long chunks() {
-        return chunks;
-    }
-
     /**
      * A replica whose state is on disk sends a frame, which may hold a block of a checkpoint, or its manifest. The size
      * in that is noted for the group, like that of a snapshot.
@@ -74,8 +67,7 @@ final class SnapshotRateOracle {
             ExtensionMessage type = ExtensionMessage.read(ByteBuffer.wrap(body));
             if (type == ExtensionMessage.BLOCK_REPLY) {
                 // A block that the receiver has already is progress, too, although it has no content.
-                group.chunks[(int) frame.to().nodeId()]++;
-                chunks++;
+                group.service.model.monitor().onChunk((int) frame.to().nodeId());
                 checkRate(body.length - BLOCK_HEADER_BYTES);
             } else if (type == ExtensionMessage.MANIFEST_REPLY) {
                 Manifest manifest =
@@ -104,13 +96,7 @@ final class SnapshotRateOracle {
         return world.now() < heldUntilNanos ? heldNanos : 0;
     }
 
-    void onSent(GroupGhost group, Member to, int bytes) {
-        group.chunks[(int) to.nodeId()] += bytes > 0 ? 1 : 0;
-        onSent(bytes);
-    }
-
     void onSent(int bytes) {
-        chunks += bytes > 0 ? 1 : 0;
         checkRate(bytes);
     }
 

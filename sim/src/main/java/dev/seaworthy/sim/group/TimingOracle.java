@@ -2,8 +2,8 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Message;
-import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
 
 /**
@@ -12,18 +12,6 @@ import dev.seaworthy.sim.world.World;
  */
 final class TimingOracle {
     private static final String ISOLATION = "Isolation";
-
-    /** A group is quiet after so many longest election timeouts without work. */
-    private static final int IDLE_TIMEOUTS = 3;
-
-    /** After so many of them, healthy members have a candidate. */
-    private static final int ELECTION_TIMEOUTS = 3;
-
-    /** So many terms may end without a commit before the timeouts grow. */
-    private static final int FREE_TERMS = 2;
-
-    /** With more, the bound on elections that {@link GroupServiceOracle} checks is reached first. */
-    private static final int DOUBLINGS_MAX = 3;
 
     private final World world;
     private final HostCluster cluster;
@@ -61,7 +49,7 @@ final class TimingOracle {
 
     /** Without a leader no replica serves, but healthy members must not go on losing pre-votes. */
     private boolean mayCampaign(GroupGhost group, int node) {
-        long dueNanos = (ELECTION_TIMEOUTS * world.timeoutNanos()) << doublings(group, node);
+        long dueNanos = TimeBound.RETRIES.nanos(world.scenario());
         boolean isOverdue = world.now() - group.changedNanos >= dueNanos
                 && (group.isCatalog()
                         || !group.isDeleted() && !group.placement().moving())
@@ -71,18 +59,11 @@ final class TimingOracle {
         return !isOverdue && !group.service.isSettled(node, world.now());
     }
 
-    /** Each further term without a commit may have doubled the election timeouts. */
-    private static long doublings(GroupGhost group, int node) {
-        Replica replica = group.service.replica(node);
-        long failedTerms = replica == null ? 0 : replica.core().term() - group.oracles.committedTerm();
-        return Math.max(0, Math.min(failedTerms - FREE_TERMS, DOUBLINGS_MAX));
-    }
-
     /** The failure or return of any host, even of a former member, may wake a leader. */
     private boolean mustBeQuiet(GroupGhost group) {
         long idleNanos =
                 Math.min(world.now() - group.activeNanos, world.disturbances().calmNanos());
-        return idleNanos >= IDLE_TIMEOUTS * world.timeoutNanos()
+        return idleNanos >= TimeBound.RETRIES.nanos(world.scenario())
                 && group.service.isWhollySettled(world.now())
                 && !isBusyWithMoves(group);
     }

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.group.served.ServedHosts;
@@ -37,7 +38,10 @@ final class TransferCallOracle {
         boolean refused =
                 reply instanceof GroupReply.Failed<Long> failed && failed.failure() == GroupReply.Failure.REFUSED;
         boolean wrong = isValid ? refused || allServe && reply instanceof GroupReply.Failed : !refused;
-        if (wrong && leads && world.now() == arrivedNanos && !group.isDeleted()) {
+        // A transfer that was under way counts against the budget for outages.
+        boolean wasBusy = reply instanceof GroupReply.Failed<Long> failed
+                && failed.message().contains(Reason.TRANSFERRING.sentence());
+        if (wrong && !wasBusy && leads && world.now() == arrivedNanos && !group.isDeleted()) {
             group.report(
                     ServedHosts.REPLY,
                     "WRONG_TRANSFER_REPLY",

@@ -23,6 +23,7 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.LivenessOracle;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
@@ -271,8 +272,7 @@ final class ApplicationDriver {
         long waitedNanos = world.now() - progressNanos;
         if (isPending
                 && waitedNanos
-                        > LivenessOracle.CONVERGENCE_WITHIN_TIMEOUTS
-                                * world.scenario().progressUnitNanos()) {
+                        > TimeBound.CONVERGENCE.units() * world.scenario().progressUnitNanos()) {
             world.report(LivenessOracle.LIVENESS, failure, story, " for ", waitedNanos / 1_000_000, " ms");
         }
         return !isPending;

@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.application.StampedCommand;
-import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -173,14 +172,7 @@ final class ClientDriver implements ClientWorld {
     }
 
     private void read(SimNode node, ClientRequest request, Pending pending) {
-        long askedNanos = world.now();
-        long committedIndex = cluster.oracles().committedIndex();
-        node.replica().read(request.body(), outcome -> {
-            if (outcome instanceof ReadOutcome.Failed failed && failed.reason() == Reason.READ_TIMED_OUT) {
-                cluster.progress().readTimedOut(node, askedNanos, committedIndex);
-            }
-            answer(node, request, pending, outcome);
-        });
+        node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
     }
 
     private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {

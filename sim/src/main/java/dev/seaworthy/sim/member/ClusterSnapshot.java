@@ -3,6 +3,7 @@ package dev.seaworthy.sim.member;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.world.World;
+import java.util.Optional;
 
 /** The simulated cluster as the liveness oracle sees it. */
 final class ClusterSnapshot implements LivenessOracle.Snapshot {
@@ -109,5 +110,10 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
         return cluster.node(node).isUp()
                 ? cluster.node(node).process().stateDigest().low()
                 : 0;
+    }
+
+    @Override
+    public Optional<String> heldBudget(int node) {
+        return world.machine(node).heldBudget();
     }
 }

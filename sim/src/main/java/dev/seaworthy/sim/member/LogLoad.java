@@ -1,17 +1,20 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.sim.service.ServiceMonitor;
 import dev.seaworthy.sim.world.World;
 
 /** Knows when backpressure from a log was justified, by what its process has submitted and what is done. */
 final class LogLoad {
     private final World world;
     private final MemberCluster cluster;
+    private final ServiceMonitor seen;
     private long fullNanos = -1;
 
     LogLoad(MemberCluster cluster) {
         this.cluster = cluster;
         world = cluster.world();
+        seen = cluster.service().monitor();
     }
 
     /** When a log last had so many pending writes that it may have refused more; negative if none ever had. */
@@ -22,7 +25,9 @@ final class LogLoad {
 
     /** Called before and after each turn of a process. */
     void check(SimNode node) {
-        if (node.isLeader() && (isQueueFull(node) || isWindowFull(node) || isBacklogFull(node))) {
+        if (node.isUp()
+                && seen.leaderOf(node.id()) == node.id()
+                && (isQueueFull(node) || isWindowFull(node) || isBacklogFull(node))) {
             fullNanos = world.now();
         }
     }
@@ -36,12 +41,12 @@ final class LogLoad {
     /** The next command may exceed a limit of this size all by itself. */
     private boolean isWindowFull(SimNode node) {
         return world.scenario().limits().uncommittedBytesMax() < Limits.DEFAULT.uncommittedBytesMax()
-                && node.core().lastEntry().index() > node.core().commitIndex();
+                && seen.lastIndex(node.id()) > seen.appliedIndex(node.id());
     }
 
     private boolean isBacklogFull(SimNode node) {
         return node.hasDatabase()
-                && node.core().lastEntry().index() - node.appliedIndex()
+                && seen.lastIndex(node.id()) - seen.appliedIndex(node.id())
                         >= cluster.application().durableLimits().backlogEntriesMax();
     }
 }

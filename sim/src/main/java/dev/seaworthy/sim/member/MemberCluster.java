@@ -67,7 +67,6 @@ public final class MemberCluster implements Cluster {
     private final HistoryRecorder history;
     private final Proposals proposals;
     private final MalformedCommands malformedCommands;
-    private final ProgressMonitor progress;
     private final ServiceModel service;
     private final StatusMonitor status;
     private final LogLoad logLoad;
@@ -133,8 +132,7 @@ public final class MemberCluster implements Cluster {
         malformedCommands = new MalformedCommands(this);
         service = new ServiceModel(world, processes());
         logLoad = new LogLoad(this);
-        progress = new ProgressMonitor(this);
-        status = new StatusMonitor(this, logEntriesMax(scenario));
+        status = new StatusMonitor(this);
         operatorDriver = new OperatorDriver(this);
         ServerSpec server = subject instanceof StoreSubject ? scenario.effectiveServer() : null;
         served = server == null ? null : new ServedCluster(this, server);
@@ -167,7 +165,8 @@ public final class MemberCluster implements Cluster {
                 : subject.application();
     }
 
-    private static long logEntriesMax(Scenario scenario) {
+    /** How many applied entries a log has at rest. */
+    static long logEntriesMax(Scenario scenario) {
         ReplicaSpec replica = scenario.replica();
         long byCost =
                 Objects.requireNonNullElse(replica.snapshotLogBytesMax(), 0L) / SnapshotScheduleOracle.ENTRY_BYTES;
@@ -196,7 +195,6 @@ public final class MemberCluster implements Cluster {
             served.clients().start();
         }
         world.checkAfter(scenario.healNanos() - world.now(), this::checkSettled);
-        progress.checkUntilHeal();
         status.checkRecovering();
         checkPeriodically();
     }
@@ -406,10 +404,6 @@ public final class MemberCluster implements Cluster {
         return malformedCommands;
     }
 
-    ProgressMonitor progress() {
-        return progress;
-    }
-
     MemberProcesses processes() {
         return new MemberProcesses(world, this);
     }
@@ -452,8 +446,6 @@ public final class MemberCluster implements Cluster {
     void onEvent(TriggerEvent event, int node) {
         world.faults().onEvent(event, node);
         operatorDriver.onEvent(event, node);
-        service.onEvent(event, node);
-        progress.onEvent(event);
     }
 
     /** The number of a frame that is sent now. */

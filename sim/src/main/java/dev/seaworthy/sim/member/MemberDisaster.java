@@ -187,7 +187,12 @@ final class MemberDisaster {
             cluster.oracles().ghost().roster().assign(node, founder);
             cluster.node(node)
                     .storage()
-                    .writeOffline(archive -> FoundingState.save(data.state(), data.last(), founders, archive::save));
+                    .writeOffline(archive -> FoundingState.save(
+                            data.state(),
+                            data.last(),
+                            founders,
+                            (last, nanos, index, members, view) ->
+                                    inherited.checkTime(archive.save(last, nanos, index, members, view))));
             if (cluster.served().databases() != null) {
                 data.database()
                         .writeTo(cluster.served().databases().filesOf(node).current());

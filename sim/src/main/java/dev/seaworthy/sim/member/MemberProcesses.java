@@ -15,6 +15,7 @@ import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.service.Processes;
 import dev.seaworthy.sim.service.ReplicaSet;
 import dev.seaworthy.sim.service.ServiceModel;
+import dev.seaworthy.sim.service.ServiceMonitor;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.List;
@@ -104,12 +105,15 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     /** After many elections, a leader waits longer for its first commit. Until then, the probe's read fails. */
     @Override
     public long heardNanos(int node) {
-        SimNode member = cluster.node(node);
-        RaftCore core = member.core();
-        boolean awaitsFirstCommit = member.isLeader() && core.termAt(core.commitIndex()) < core.term();
-        return awaitsFirstCommit || core.configuration().isQuorum(core.self()::equals)
+        ServiceMonitor seen = cluster.service().monitor();
+        boolean awaitsFirstCommit = seen.leaderOf(node) == node
+                && (seen.appliedIndex(node) == 0
+                        || oracles().committedEntry(seen.appliedIndex(node)).term()
+                                < oracles().ghost().hardState(node).term());
+        return awaitsFirstCommit
+                        || seen.configuration(node).isQuorum(cluster.node(node).member()::equals)
                 ? world.now()
-                : member.monitor().heardNanos();
+                : cluster.node(node).monitor().heardNanos();
     }
 
     @Override
@@ -118,10 +122,10 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     }
 
     @Override
-    public boolean mustServe(int node) {
+    public boolean mustServe(int node, boolean wasReady) {
         SimNode member = cluster.node(node);
         // The first read after a start takes as long as any call.
-        long readNanos = member.process().isProvisional() ? cluster.service().callNanos() : 0;
+        long readNanos = wasReady ? 0 : cluster.service().callNanos();
         // Under a load that saturates it, a sound disk is rightly reported as stalled.
         return cluster.service().excuse(node, world.now() - readNanos) == null
                 && member.storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
@@ -153,5 +157,15 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     @Override
     public boolean isPaused(int node) {
         return cluster.node(node).process().isPaused();
+    }
+
+    @Override
+    public long firstIndex(int node) {
+        return cluster.node(node).storage().firstIndex();
+    }
+
+    @Override
+    public long compactableIndex(int node) {
+        return cluster.service().monitor().appliedIndex(node) - MemberCluster.logEntriesMax(world.scenario());
     }
 }

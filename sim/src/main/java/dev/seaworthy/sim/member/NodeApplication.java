@@ -238,7 +238,9 @@ final class NodeApplication implements NodeHost {
 
     @Override
     public SpaceBudget spaceBudget() {
-        return new SpaceBudget(node.storage()::usableBytes, StorageLimits.DEFAULT);
+        SpaceBudget budget = new SpaceBudget(node.storage()::usableBytes, StorageLimits.DEFAULT);
+        world.machine(id()).watchBudget("checkpoints", budget::reservedBytes);
+        return budget;
     }
 
     @Override

@@ -7,8 +7,6 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
-import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -26,8 +24,8 @@ import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
-import dev.seaworthy.sim.service.DivergenceOracle;
 import dev.seaworthy.sim.service.ProtocolMonitor;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
@@ -59,17 +57,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     private boolean rare;
     private boolean aboutRead;
     private long turns;
-    private long chunks;
-    private long fetchedNanos = Long.MIN_VALUE;
     private long heardNanos;
-
-    /** When the oldest request for a read index arrived that this leader has not answered. */
-    private long unconfirmedNanos;
-
-    private int unconfirmedReads;
-
-    private long electedNanos;
-    private long electedLocalNanos;
 
     NodeMonitor(SimNode node, MemberCluster cluster) {
         this.node = node;
@@ -106,8 +94,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     }
 
     @Override
-    public DivergenceOracle divergences() {
-        return cluster.service().divergences();
+    public ServiceModel service() {
+        return cluster.service();
     }
 
     @Override
@@ -176,11 +164,6 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         return aboutRead;
     }
 
-    /** How many chunks of snapshots the machine has taken. */
-    long chunks() {
-        return chunks;
-    }
-
     /** When the machine has last handled a message of the protocol. */
     long heardNanos() {
         return heardNanos;
@@ -188,13 +171,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A part of a checkpoint has arrived, which counts as a chunk. */
     void countChunk() {
-        chunks++;
-        fetchedNanos = world.now();
-    }
-
-    /** Whether that has happened since this time, or a checkpoint was installed, which may have needed no part. */
-    boolean hasFetchedSince(long nanos) {
-        return fetchedNanos >= nanos;
+        service().monitor().onChunk(node.id());
     }
 
     /** The replica begins a turn at this time of its clock. */
@@ -250,14 +227,6 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     void turnEnded() {
         protocol.onTurnEnded();
-        if (unconfirmedReads > 0) {
-            world.outcomes()
-                    .followersWaited(
-                            node.id(),
-                            Math.min(
-                                    world.now() - unconfirmedNanos,
-                                    world.timeoutNanos() << Math.min(unconfirmedReads, Byte.SIZE)));
-        }
         if (++turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node.id(), node.core(), world);
         }
@@ -277,10 +246,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
         if (effect instanceof Effect.InstallSnapshot install) {
             installed(install.snapshot());
-        } else if (effect instanceof Effect.ChangeRole change) {
-            changed(change);
-        } else if (effect instanceof Effect.ReceiveChunk) {
-            chunks++;
+
         } else if (effect instanceof Effect.Halt halt && halt.code() == HaltCode.DIVERGED) {
             node.onDiverged();
         }
@@ -319,22 +285,11 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
                 ? !reply.success()
                 : !(message instanceof Message.AppendEntries);
         aboutRead = message instanceof Message.ReadIndex || message instanceof Message.ReadIndexReply;
-        unconfirmedReads = message instanceof Message.ReadIndexReply ? 0 : unconfirmedReads;
-        if (message instanceof Message.ReadIndex ask && cluster.served() != null) {
-            world.outcomes().confirmationAsked(node.id(), ask.sequence(), world.now());
-        }
     }
 
     @Override
     public void onReceived(Message message) {
         heardNanos = world.now();
-
-        if (message instanceof Message.ReadIndex && triggers.isLeading()) {
-            unconfirmedNanos = unconfirmedReads == 0 ? world.now() : unconfirmedNanos;
-            unconfirmedReads++;
-        } else if (message instanceof Message.ReadIndexReply reply && cluster.served() != null) {
-            world.outcomes().confirmationArrived(node.id(), reply.sequence(), world.now());
-        }
 
         if (conformance != null) {
             conformance.onReceived(message);
@@ -349,12 +304,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onProbe(Enum<?> probe) {
         world.probes().hit(probe);
-        if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
-            cluster.service().disturb(node.id());
-        } else if (probe == ReplicaProbe.TRANSFER_FOR_PRIORITY) {
-            cluster.progress().onTransferForPriority(node);
-        } else if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
-            cluster.progress().onSlowLeaderReplaced(node.id());
+        if (probe == ReplicaProbe.TRANSFER_FOR_PRIORITY) {
+            onEvent(TriggerEvent.TRANSFER_STARTED);
         }
     }
 
@@ -421,26 +372,6 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     }
 
     private void onEvent(TriggerEvent event) {
-        if (event == TriggerEvent.SNAPSHOT_INSTALLED && cluster.processes().hasDatabase(node.id())) {
-            fetchedNanos = world.now();
-        }
         cluster.onEvent(event, node.id());
-    }
-
-    /** When the node last became leader, by its own clock. */
-    long electedLocalNanos() {
-        return electedLocalNanos;
-    }
-
-    private void changed(Effect.ChangeRole change) {
-        unconfirmedReads = 0;
-        if (change.reason() == Reason.DISK_STALLED) {
-            cluster.progress().steppedDownForItsDisk(node.id(), electedNanos);
-        }
-        if (change.role() == RoleName.LEADER) {
-            electedNanos = world.now();
-
-            electedLocalNanos = node.localNow();
-        }
     }
 }

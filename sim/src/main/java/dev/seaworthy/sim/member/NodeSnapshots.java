@@ -68,6 +68,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
         space = world.scenario().disk().limitsSnapshots() ? node.storage()::usableBytes : SpaceGauge.UNLIMITED;
         StorageLimits limits = QueuedLog.limits(world.scenario().disk());
         SpaceBudget budget = new SpaceBudget(space, limits);
+        world.machine(node.id()).watchBudget("snapshots", budget::reservedBytes);
         jobs = new SnapshotJobs(this::startJob, budget, limits, space);
         snapshots = new ReplicaSnapshots(jobs, archive, budget.transferFloorBytes(), this);
     }

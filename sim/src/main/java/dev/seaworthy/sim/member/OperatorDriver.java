@@ -19,6 +19,7 @@ import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.service.RollingRestart;
+import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.TriggerRegistry;
 import dev.seaworthy.sim.world.World;
@@ -30,8 +31,6 @@ import java.util.function.Supplier;
  * and reports both to the oracles.
  */
 final class OperatorDriver implements OperatorWorld {
-    /** How many durations of a recent commit the protocol adds to the timeout of a transfer or a roll call. */
-    private static final int QUORUM_ALLOWANCE_COMMITS = 3;
 
     /** The assumed size of requests and replies. */
     private static final int REQUEST_BYTES = 120;
@@ -128,8 +127,7 @@ final class OperatorDriver implements OperatorWorld {
             case CHANGE -> {
                 MembershipChange change = request.change();
                 node.monitor().changeRequested(change);
-                OutcomeOracle.Request pending =
-                        world.outcomes().change(node.id(), world.now(), () -> quorumAllowanceNanos(node));
+                OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a membership change", world.now());
                 node.replica().changeMembership(change, outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -137,10 +135,10 @@ final class OperatorDriver implements OperatorWorld {
             }
             case TRANSFER -> {
                 if (node.isLeader()) {
+                    cluster.service().disturb(Disturbances.ALL);
                     cluster.onEvent(TriggerEvent.TRANSFER_STARTED, node.id());
                 }
-                OutcomeOracle.Request pending =
-                        world.outcomes().transfer(node.id(), world.now(), () -> quorumAllowanceNanos(node));
+                OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a leadership transfer", world.now());
                 node.replica().transferLeadership(request.target(), outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -148,21 +146,6 @@ final class OperatorDriver implements OperatorWorld {
             }
         }
         node.run();
-    }
-
-    /**
-     * The time that a transfer or a roll call gets beyond an election timeout after a slow commit. The core's own
-     * figure is capped, so that a wrong one cannot excuse itself: no commit has taken longer than its leader has led.
-     */
-    private long quorumAllowanceNanos(SimNode node) {
-        if (!node.isLeader()) {
-            return 0;
-        }
-        long claimedNanos =
-                node.core().quorumTimeoutNanos() - world.scenario().limits().electionTimeoutMaxNanos();
-        return Math.min(
-                claimedNanos,
-                QUORUM_ALLOWANCE_COMMITS * (node.localNow() - node.monitor().electedLocalNanos()));
     }
 
     private void answer(SimNode node, OperatorRequest request, ProposalOutcome outcome) {

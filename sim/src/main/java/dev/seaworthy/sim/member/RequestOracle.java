@@ -4,8 +4,8 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.client.ClientReply;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.world.World;
@@ -15,7 +15,7 @@ import dev.seaworthy.sim.world.World;
  * serve.
  */
 final class RequestOracle {
-    private static final FailureSignature NOT_SERVED = new FailureSignature(ServiceBounds.AVAILABILITY, "NOT_SERVED");
+    private static final FailureSignature NOT_SERVED = new FailureSignature(Obligation.AVAILABILITY, "NOT_SERVED");
 
     private final World world;
     private final MemberCluster cluster;
@@ -42,7 +42,9 @@ final class RequestOracle {
                 && reply.leaderHint() == cluster.oracles().leader();
         long tookNanos = world.now() - arrivedNanos;
         boolean served = (redirected || reply.kind() == ClientReply.Kind.ANSWERED) && tookNanos <= boundNanos();
-        if (world.judges(Check.CALL_SUCCEEDS, excuse(reply)) && !served && cluster.judgesCause(NOT_SERVED)) {
+        if (world.judges(Check.CALL_SUCCEEDS, excuse(reply), "a replica")
+                && !served
+                && cluster.judgesCause(NOT_SERVED)) {
             world.report(
                     NOT_SERVED.property(),
                     NOT_SERVED.culprit(),

@@ -20,26 +20,24 @@ import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
-import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.ServedDatabases;
 import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.server.client.ServedClients;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Connects the servers, clients and oracles of a served run to the simulated world. Not thread safe. */
 final class ServedCluster implements Environment {
-    /** How long servers may stay busy at rest, in progress units, in addition to twice the timeout of calls. */
-    private static final int IDLE_WITHIN_UNITS = 30;
 
     private final World world;
     private final MemberCluster cluster;
@@ -138,8 +136,7 @@ final class ServedCluster implements Environment {
             return false;
         }
         restSinceNanos = restSinceNanos < 0 ? now() : restSinceNanos;
-        long withinNanos = 2 * spec.limits().calls().timeoutNanos()
-                + IDLE_WITHIN_UNITS * scenario().progressUnitNanos();
+        long withinNanos = 2 * spec.limits().calls().timeoutNanos() + TimeBound.ELECTION.nanos(scenario());
         for (int node = 1; node <= scenario().nodes(); node++) {
             if (isMember(node) && !server(node).isIdle()) {
                 if (now() - restSinceNanos > withinNanos) {
@@ -232,23 +229,8 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public long servingSinceNanos() {
-        return cluster.service().servingSinceNanos();
-    }
-
-    @Override
-    public long servingSinceNanos(int node) {
-        return cluster.service().servingSinceNanos(node);
-    }
-
-    @Override
-    public String excuse(int node, long arrivedNanos) {
-        return cluster.service().excuse(node, arrivedNanos);
-    }
-
-    @Override
-    public long callNanos() {
-        return cluster.service().callNanos();
+    public ServiceModel service() {
+        return cluster.service();
     }
 
     @Override
@@ -260,7 +242,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public long lastIndex(int node) {
-        return cluster.node(node).core().lastEntry().index();
+        return service().monitor().lastIndex(node);
     }
 
     @Override
@@ -294,8 +276,8 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public boolean judges(Check check, String excuse) {
-        return world.judges(check, excuse);
+    public boolean judges(Check check, String excuse, String form) {
+        return world.judges(check, excuse, form);
     }
 
     @Override
@@ -387,12 +369,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public void onTransferBegun(int node) {
-        disturb(node);
-        cluster.progress().onEvent(TriggerEvent.TRANSFER_STARTED);
-    }
-
-    @Override
     public void onRequest(int node, Request<?> request) {
         clients.onRequest(request).ifPresent(event -> cluster.onEvent(event, node));
     }
@@ -413,8 +389,12 @@ final class ServedCluster implements Environment {
 
     @Override
     public boolean lacksOnlySpace() {
-        return Stream.of(FaultKind.values())
-                .allMatch(kind -> kind == FaultKind.LOW_SPACE || world.faults().lastActiveNanos(kind) < 0);
+        return scenario().faults().stream()
+                .allMatch(it -> it.kind() == FaultKind.LOW_SPACE
+                        || it.kind() == FaultKind.CRASH
+                                && it.node() == scenario().voters()
+                                && it.node() > 2
+                                && it.forNanos() >= scenario().healNanos());
     }
 
     @Override

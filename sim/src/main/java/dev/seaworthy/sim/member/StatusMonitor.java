@@ -1,46 +1,36 @@
 package dev.seaworthy.sim.member;
 
-import dev.seaworthy.sim.durable.NodeHost;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.HealthOracle;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.service.LogCacheOracle;
-import dev.seaworthy.sim.service.LogLengthOracle;
 import dev.seaworthy.sim.service.ProbeMonitor;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.StorageLimits;
 
-/** Judges the probes and the use of disk and memory of each running member, throughout a run. */
+/** Judges the probes and the use of memory of each running member, and the choice of the leader, throughout a run. */
 final class StatusMonitor {
     private final World world;
     private final MemberCluster cluster;
     private final ProbeMonitor probes;
-    private final LogLengthOracle logs;
-    private final long logEntriesMax;
 
-    /** @param logEntriesMax how many applied entries a log has at rest */
-    StatusMonitor(MemberCluster cluster, long logEntriesMax) {
+    StatusMonitor(MemberCluster cluster) {
         this.cluster = cluster;
         world = cluster.world();
-        this.logEntriesMax = logEntriesMax;
-        logs = new LogLengthOracle(world, cluster.service());
         probes = new ProbeMonitor(world, cluster.processes(), StorageLimits.DEFAULT.stalledNanos());
     }
 
     /** Called twice per progress unit. */
     void check() {
         probes.check();
+        checkPriorities();
         long cacheBytesMax = world.scenario().replica().logCacheBytesMax();
         for (SimNode node : cluster.nodes()) {
-            if (node.isUp() && !node.process().isPaused()) {
-                logs.check(
-                        node.id(),
-                        node.storage().firstIndex(),
-                        node.appliedIndex() - logEntriesMax,
-                        sendsCheckpoint(node));
-                if (cacheBytesMax < ReplicaSpec.PLAIN.logCacheBytesMax()
-                        && cluster.service().excuse(node.id(), world.now()) == null) {
-                    LogCacheOracle.check(cluster.processes(), node.id(), cacheBytesMax);
-                }
+            if (cacheBytesMax < ReplicaSpec.PLAIN.logCacheBytesMax()
+                    && cluster.service().excuse(node.id(), world.now()) == null) {
+                LogCacheOracle.check(cluster.processes(), node.id(), cacheBytesMax);
             }
         }
     }
@@ -58,10 +48,30 @@ final class StatusMonitor {
         world.checkAfter(world.timeoutNanos() / 2, this::checkRecovering);
     }
 
-    private boolean sendsCheckpoint(SimNode node) {
-        long sinceNanos = world.now()
-                - NodeHost.CHECKPOINT_RETRY_TIMEOUTS * world.scenario().progressUnitNanos();
-        return node.isLeader()
-                && cluster.nodes().stream().anyMatch(it -> it.monitor().hasFetchedSince(sinceNanos));
+    private void checkPriorities() {
+        int leader = cluster.oracles().leader();
+        ServiceModel service = cluster.service();
+        if (cluster.served() != null
+                && leader != 0
+                && cluster.oracles().committedConfiguration().voters().stream()
+                        .anyMatch(it -> service.runs(it) && priorityOf(it.nodeId()) < priorityOf(leader))) {
+            // A lost or late offer begins the wait again.
+            boolean isDue = service.callNanos() == world.timeoutNanos()
+                    && service.allServe(world.now())
+                    && service.allRunNewestRelease()
+                    && !service.monitor().hasHandedOver();
+            service.obligations()
+                    .pending(
+                            Obligation.PRIORITY,
+                            leader,
+                            isDue ? null : "a voter is unstable, or may be in backoff",
+                            0,
+                            Sentence.node(leader),
+                            " leads in place of a voter with a better priority");
+        }
+    }
+
+    private int priorityOf(long node) {
+        return world.scenario().machines().get((int) node - 1).electionPriority();
     }
 }

@@ -9,6 +9,7 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -36,8 +37,6 @@ public final class HeldLeaseOracle {
     private static final int DRIFT_MAX_PPM = 10_000;
 
     private static final long SECOND_NANOS = 1_000_000_000;
-    /** How long an entry may take until it is applied while a majority serves, in progress units. */
-    private static final int COMMIT_UNITS = 2;
     /** The interval of a server's background tasks, in pauses. */
     private static final int TASK_PAUSES = 4;
 
@@ -104,7 +103,7 @@ public final class HeldLeaseOracle {
                         .min()
                         .orElseThrow());
         idleNanosMax = limits.leases().idleNanosMax();
-        reactionNanos = TASK_PAUSES * limits.calls().pauseNanos() + COMMIT_UNITS * scenario.progressUnitNanos();
+        reactionNanos = TASK_PAUSES * limits.calls().pauseNanos() + TimeBound.REACTION.nanos(scenario);
         commitNanos = scenario.progressUnitNanos();
         expiriesMax = scenario.server() == null
                 ? KvLimits.EXPIRIES_MAX

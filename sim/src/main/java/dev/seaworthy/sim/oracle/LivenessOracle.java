@@ -1,6 +1,8 @@
 package dev.seaworthy.sim.oracle;
 
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.Optional;
 
 /**
  * Checks that after the heal the cluster comes to rest in bounded time: there is a leader, every client and the
@@ -11,16 +13,15 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
  * <p>The bounds are finite, but far above what a healthy cluster needs, so that bad luck alone does not break them:
  *
  * <ul>
- *   <li>A leader within {@link #LEADER_WITHIN_TIMEOUTS} times the longest election timeout. One timeout starts the
- *       first campaign, a second one may pass while followers still trust a leader that is gone, and each split vote,
- *       which happens in fewer than half of all rounds, costs another. The rest allows for restarts and clock drift.
- *   <li>An answer within {@link #ANSWER_WITHIN_TIMEOUTS} times the longest election timeout, plus
- *       {@link #ANSWER_WITHIN_RETRIES} retries per node: the leader may be found and lost again before it is stable,
- *       and a client may first wait for every node that is not the leader, twice. The same bound applies to the
- *       operator's membership changes and leadership transfers, where a refusal is an answer, too.
- *   <li>Equal states, recovered disks and short logs within {@link #CONVERGENCE_WITHIN_TIMEOUTS} times the longest
- *       election timeout after the last answer: a replica that missed everything catches up message by message, each
- *       with a slow round trip in the worst case.
+ *   <li>A leader within {@link TimeBound#ELECTION}. One timeout starts the first campaign, a second one may pass while
+ *       followers still trust a leader that is gone, and each split vote, which happens in fewer than half of all
+ *       rounds, costs another. The rest allows for restarts and clock drift.
+ *   <li>An answer within {@link TimeBound#ANSWER}, plus {@link #ANSWER_WITHIN_RETRIES} retries per node: the leader may
+ *       be found and lost again before it is stable, and a client may first wait for every node that is not the leader,
+ *       twice. The same bound applies to the operator's membership changes and leadership transfers, where a refusal is
+ *       an answer, too.
+ *   <li>Equal states, recovered disks and short logs within {@link TimeBound#CONVERGENCE} after the last answer: a
+ *       replica that missed everything catches up message by message, each with a slow round trip in the worst case.
  * </ul>
  *
  * <p>The simulation calls {@link #isSettled} periodically after the heal.
@@ -29,19 +30,8 @@ public final class LivenessOracle {
     /** The property's name. */
     public static final String LIVENESS = "Liveness";
 
-    /** The time within which there must be a leader, in longest election timeouts. */
-    public static final int LEADER_WITHIN_TIMEOUTS = 20;
-
-    /** The time within which a client must be answered, in longest election timeouts, in addition to its retries. */
-    public static final int ANSWER_WITHIN_TIMEOUTS = 40;
-
     /** How many of a client's retries per node an answer may take, in addition to the election timeouts. */
     public static final int ANSWER_WITHIN_RETRIES = 2;
-
-    /**
-     * The time after the last answer within which all replicas must be in the same state, in longest election timeouts.
-     */
-    public static final int CONVERGENCE_WITHIN_TIMEOUTS = 50;
 
     private final ViolationSink sink;
     private final long healNanos;
@@ -51,6 +41,9 @@ public final class LivenessOracle {
     private final long logEntriesMax;
     private long leaderSeenAt;
     private long busyAt;
+
+    /** The index at which the states were last found equal. They are not compared again while the servers finish. */
+    private long agreedIndex = -1;
 
     /**
      * The parameters of one run that determine the bounds.
@@ -72,10 +65,10 @@ public final class LivenessOracle {
         healNanos = bounds.healNanos();
         logEntriesMax = bounds.logEntriesMax();
         long electionTimeoutMaxNanos = bounds.electionTimeoutMaxNanos();
-        leaderWithinNanos = LEADER_WITHIN_TIMEOUTS * electionTimeoutMaxNanos;
-        answerWithinNanos = ANSWER_WITHIN_TIMEOUTS * electionTimeoutMaxNanos
+        leaderWithinNanos = TimeBound.ELECTION.units() * electionTimeoutMaxNanos;
+        answerWithinNanos = TimeBound.ANSWER.units() * electionTimeoutMaxNanos
                 + (long) ANSWER_WITHIN_RETRIES * bounds.nodes() * bounds.retryNanos();
-        convergenceWithinNanos = CONVERGENCE_WITHIN_TIMEOUTS * electionTimeoutMaxNanos;
+        convergenceWithinNanos = TimeBound.CONVERGENCE.units() * electionTimeoutMaxNanos;
         leaderSeenAt = healNanos;
         busyAt = healNanos;
     }
@@ -113,6 +106,11 @@ public final class LivenessOracle {
 
         /** A request whose outcome the node has not reported yet; null if there is none. */
         String pendingRequest(int node);
+
+        /** Describes a budget of the node that is not back at zero; empty if all are. */
+        default Optional<String> heldBudget(int node) {
+            return Optional.empty();
+        }
 
         /** Whether the machine's process runs, but its replica has halted. */
         boolean halted(int node);
@@ -154,6 +152,7 @@ public final class LivenessOracle {
             return false;
         }
         int laggard = laggard(cluster);
+        agreedIndex = laggard == 0 ? cluster.committedIndex() : -1;
         if (laggard != 0 && nowNanos - busyAt > convergenceWithinNanos) {
             sink.report(LIVENESS, "LAGGARD", describeLaggard(nowNanos, laggard, cluster));
         }
@@ -238,8 +237,9 @@ public final class LivenessOracle {
                 && !cluster.recovering(node)
                 && cluster.pendingRequest(node) == null
                 && cluster.logEntries(node) <= logEntriesMax
+                && cluster.heldBudget(node).isEmpty()
                 && cluster.snapshots(node) <= 1
-                && isSameState(cluster, first, node);
+                && (cluster.committedIndex() == agreedIndex || isSameState(cluster, first, node));
     }
 
     private static int firstMember(Snapshot cluster) {
@@ -271,6 +271,9 @@ public final class LivenessOracle {
         if (cluster.logEntries(node) > logEntriesMax) {
             return since + "the log of n" + node + " has " + cluster.logEntries(node) + " entries, more than the "
                     + logEntriesMax + " that snapshots should leave";
+        }
+        if (cluster.heldBudget(node).isPresent()) {
+            return since + cluster.heldBudget(node).get();
         }
         if (cluster.snapshots(node) > 1) {
             return since + "n" + node + " has " + cluster.snapshots(node)

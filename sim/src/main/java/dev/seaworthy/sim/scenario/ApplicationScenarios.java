@@ -1,9 +1,9 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.Objects;
 
 /** Adapts scenarios to a state machine that is durable, or is upgraded during the run. Deterministic. */
@@ -150,28 +150,13 @@ public final class ApplicationScenarios {
     }
 
     private Scenario build(int blockBytesMin, Boolean durable) {
-        Limits limits = drawn.limits()
-                .withChunkBytesMax(Math.max(blockBytesMin, drawn.limits().chunkBytesMax()));
-        return new Scenario(
-                drawn.format(),
-                drawn.seed(),
-                drawn.profile(),
-                drawn.nodes(),
-                drawn.voters(),
-                limits,
-                drawn.replica(),
-                drawn.network(),
-                drawn.disk(),
-                drawn.machines(),
-                Objects.requireNonNullElse(drawn.sessions(), SessionLimits.DEFAULT),
-                drawn.workload(),
-                drawn.actions(),
-                plan.faults(),
-                drawn.healNanos(),
-                drawn.operations(),
-                drawn.expect(),
-                drawn.server(),
-                drawn.transferAtRest(),
-                durable);
+        return new RecordDraft<>(drawn)
+                .set(
+                        "limits.chunkBytesMax",
+                        Math.max(blockBytesMin, drawn.limits().chunkBytesMax()))
+                .set("sessions", Objects.requireNonNullElse(drawn.sessions(), SessionLimits.DEFAULT))
+                .set("faults", plan.faults())
+                .set("durable", durable)
+                .build();
     }
 }

@@ -26,69 +26,6 @@ public final class GroupScenarioGenerator {
     /** A fault or a step. Its kind is a {@link FaultKind}, the shape of a partition, or a {@link Kind}. */
     private record Planned(long atNanos, Enum<?> kind, int host, long groupId, long forNanos, long choice) {}
 
-    private static final List<Enum<?>> KINDS = List.of(
-            FaultKind.CRASH,
-            FaultKind.KILL,
-            Kind.TRIGGERED_CRASH,
-            FaultKind.PAUSE,
-            Kind.DRAIN,
-            PartitionShape.ISOLATE_FROM_PEERS,
-            FaultKind.PARTITION,
-            FaultKind.LOSS,
-            FaultKind.DUPLICATION,
-            FaultKind.DELAY,
-            FaultKind.SLOW_DISK,
-            FaultKind.STALL_DISK,
-            FaultKind.FULL_DISK,
-            FaultKind.WRITE_ERROR,
-            FaultKind.READ_ERROR,
-            FaultKind.BIT_ROT,
-            FaultKind.LOSE_SUFFIX,
-            FaultKind.WIPE,
-            Kind.THROWING_MACHINE,
-            Kind.FLOOD,
-            Kind.SLOW_GROUP,
-            Kind.CREATE,
-            Kind.MOVE,
-            Kind.TRIGGERED_MOVE,
-            Kind.DELETE,
-            Kind.TRANSFER,
-            Kind.SNAPSHOT,
-            Kind.ADD_HOST,
-            Kind.REMOVE_HOST,
-            Kind.CALLS);
-
-    /** These matter only while something else is going on. */
-    private static final List<FaultKind> ACCOMPANYING_FAULTS = List.of(
-            FaultKind.BANDWIDTH,
-            FaultKind.CLOG,
-            FaultKind.RESET,
-            FaultKind.STALE,
-            FaultKind.BIT_FLIP,
-            FaultKind.CLOCK_JUMP,
-            FaultKind.REBOOT,
-            FaultKind.SUSPEND,
-            FaultKind.SNAPSHOT_ERROR,
-            FaultKind.FILE_SHORTAGE);
-
-    private static final List<TriggerEvent> TRIGGERS = List.of(
-            TriggerEvent.VOTE_SENT,
-            TriggerEvent.BECAME_LEADER,
-            TriggerEvent.APPEND_ACKED,
-            TriggerEvent.TRUNCATED,
-            TriggerEvent.CONFIGURATION_APPENDED,
-            TriggerEvent.COMPACTED,
-            TriggerEvent.SNAPSHOT_INSTALLED);
-
-    private static final List<PartitionShape> PARTIAL_SHAPES = List.of(
-            PartitionShape.MUTE,
-            PartitionShape.DEAF,
-            PartitionShape.SPLIT,
-            PartitionShape.BRIDGE,
-            PartitionShape.LINKS,
-            PartitionShape.LINKS,
-            PartitionShape.ISOLATE);
-
     private static final Set<FaultKind> OF_ALL_LINKS =
             EnumSet.of(FaultKind.LOSS, FaultKind.DUPLICATION, FaultKind.DELAY, FaultKind.STALE);
 
@@ -112,18 +49,6 @@ public final class GroupScenarioGenerator {
 
     /** Longer than the bound on an election. */
     private static final int DEGRADED_TIMEOUTS = 24;
-
-    private static final List<Enum<?>> LASTING = List.of(
-            FaultKind.CRASH,
-            FaultKind.PAUSE,
-            PartitionShape.MUTE,
-            PartitionShape.DEAF,
-            PartitionShape.ISOLATE_FROM_PEERS,
-            FaultKind.LOSS,
-            FaultKind.BANDWIDTH,
-            FaultKind.STALL_DISK,
-            FaultKind.SLOW_DISK,
-            FaultKind.FULL_DISK);
 
     private static final List<Enum<?>> LOSES_DATA =
             List.of(FaultKind.BIT_ROT, FaultKind.LOSE_SUFFIX, FaultKind.WIPE, FaultKind.LOSE_FILES);
@@ -166,7 +91,7 @@ public final class GroupScenarioGenerator {
 
     private void drawKinds() {
         int percent = draws.oneOf(List.of(15, 30, 60));
-        for (Enum<?> kind : KINDS) {
+        for (Enum<?> kind : HostHazards.KINDS) {
             if (LOSES_DATA.contains(kind) ? fragileHost != 0 && draws.percent(60) : draws.percent(percent)) {
                 kinds.add(kind);
             }
@@ -206,18 +131,20 @@ public final class GroupScenarioGenerator {
             nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
         }
         accompany();
-        boolean durable = draws.percent(2);
+        boolean durable = draws.percent(profile.equals(IN_MIXTURE) ? 15 : 2);
         DrawSequence last = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 3, 0);
         if (fragileHost != 0 && last.percent(durable ? 80 : 15)) {
             add(last.between(0, end()), FaultKind.LOSE_FILES, 1);
         }
-        if (last.percent(durable ? 60 : DEGRADED_PERCENT)) {
+        if (last.percent(durable ? 50 : DEGRADED_PERCENT)) {
             degrade(end(), durable);
         } else if (last.percent(RESTART_PERCENT)) {
             restartAll(last.percent(50) ? end() : last.between(0, end()));
         }
         boolean runsStore = profile.equals(IN_MIXTURE) || profile.equals(Profile.GROUPS.word());
-        if (last.percent(DISASTER_PERCENT) && runsStore) {
+        // With three hosts, a recovery never has to choose between survivors.
+        if (last.percent(hosts > 3 && profile.equals(IN_MIXTURE) ? 4 * DISASTER_PERCENT : DISASTER_PERCENT)
+                && runsStore) {
             steps.add(new Planned(0, Kind.DISASTER, 1, 1, 0, 0));
         }
         if (last.percent(SUBSCRIBERS_PERCENT)) {
@@ -269,7 +196,7 @@ public final class GroupScenarioGenerator {
             }
         }
         for (int left = details.percent(15) ? 3 : 0; left > 0; left--) {
-            Trigger trigger = new Trigger(details.oneOf(TRIGGERS), 0, (int) details.logUniform(1, 30), 0);
+            Trigger trigger = new Trigger(details.oneOf(HostHazards.TRIGGERS), 0, (int) details.logUniform(1, 30), 0);
             faults.add(new Fault(
                     faults.size() + 1,
                     FaultKind.CRASH,
@@ -316,7 +243,7 @@ public final class GroupScenarioGenerator {
         }
         PartitionShape shape = it.kind() instanceof PartitionShape given
                 ? given
-                : kind == FaultKind.PARTITION ? details.oneOf(PARTIAL_SHAPES) : null;
+                : kind == FaultKind.PARTITION ? details.oneOf(HostHazards.PARTIAL_SHAPES) : null;
         return new Fault(id, kind, shape, it.host(), it.atNanos(), null, it.forNanos(), it.groupId());
     }
 
@@ -339,7 +266,7 @@ public final class GroupScenarioGenerator {
                 .filter(it -> it.kind() == FaultKind.DELAY)
                 .forEach(
                         it -> steps.add(new Planned(it.atNanos(), FaultKind.STALE, 0, it.groupId(), it.forNanos(), 0)));
-        for (FaultKind kind : ACCOMPANYING_FAULTS) {
+        for (FaultKind kind : HostHazards.ACCOMPANYING_FAULTS) {
             if (details.percent(kind == FaultKind.BANDWIDTH ? 25 : 10)) {
                 Planned other = details.oneOf(others);
                 long forNanos = details.logUniform(timeoutNanos / 2, 4 * timeoutNanos);
@@ -368,14 +295,20 @@ public final class GroupScenarioGenerator {
                 fromNanos,
                 durable
                         ? draws.oneOf(List.of(FaultKind.STALL_DATABASE, FaultKind.SLOW_DATABASE))
-                        : draws.oneOf(LASTING),
+                        : draws.oneOf(HostHazards.LASTING),
                 HostStep.LEADER,
                 groupId,
                 forNanos,
                 0));
         add(fromNanos - 1, draws.percent(50) ? Kind.REMOVE_HOST : Kind.CALLS, groupId, HostStep.LEADER);
-        for (Kind kind : List.of(Kind.INSPECT, Kind.INVALID_CALL, Kind.TRANSFER, Kind.SNAPSHOT, Kind.MOVE)) {
-            add(fromNanos + draws.between(0, forNanos), kind, anyGroup());
+        if (details.percent(30)) {
+            add(fromNanos - timeoutNanos, Kind.THROWING_MACHINE, anyGroup());
+        }
+        for (Kind kind : List.of(Kind.INSPECT, Kind.INVALID_CALL, Kind.TRANSFER, Kind.SNAPSHOT, Kind.MOVE, Kind.MOVE)) {
+            add(
+                    fromNanos + draws.between(0, kind == Kind.MOVE ? forNanos / 3 : forNanos),
+                    kind,
+                    details.percent(60) ? groupId : anyGroup());
         }
         addCalls(fromNanos, forNanos - 2 * timeoutNanos, 12);
         Planned creation = add(fromNanos + forNanos / 2, Kind.CREATE, groups + anyGroup());

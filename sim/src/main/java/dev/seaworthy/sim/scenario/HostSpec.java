@@ -2,6 +2,7 @@ package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -62,21 +63,7 @@ public record HostSpec(
 
     /** The same with other steps. */
     public HostSpec withSteps(List<HostStep> other) {
-        return new HostSpec(
-                memoryBytesMax,
-                snapshotBytesPerSecond,
-                groupsPerHostMax,
-                balancesLeaders,
-                stalledNanos,
-                pollNanos,
-                packBytesMax,
-                groupsPerRunMax,
-                appliesPerTurnMax,
-                wakeNanos,
-                jobNanos,
-                fragileHost,
-                restNanos,
-                other);
+        return new RecordDraft<>(this).set("steps", other).build();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.sim.kernel.RecordDraft;
+
 /**
  * The behavior of the network without faults. Probabilities are in parts per million.
  *
@@ -66,15 +68,6 @@ public record NetworkSpec(
 
     /** This network with another {@code queueBytesMax}. */
     public NetworkSpec withQueueBytesMax(Long bytes) {
-        return new NetworkSpec(
-                delayMinNanos,
-                delayMeanNanos,
-                tailPpm,
-                tailNanos,
-                lossPpm,
-                duplicationPpm,
-                inOrder,
-                delayMaxNanos,
-                bytes);
+        return new RecordDraft<>(this).set("queueBytesMax", bytes).build();
     }
 }

@@ -21,7 +21,9 @@ public enum Profile {
     /** Hosts of many groups, which are created, moved and deleted. */
     GROUPS,
     /** A short storm, after which a minority stays broken for the rest of the run. */
-    DEGRADED;
+    DEGRADED,
+    /** Production's limits and all kinds of requests, while one or two members stay broken. */
+    CANARY;
 
     /** The name in command-line options. */
     public String word() {

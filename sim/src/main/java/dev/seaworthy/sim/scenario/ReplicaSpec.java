@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.InternalLimits;
+import dev.seaworthy.sim.kernel.RecordDraft;
 
 /**
  * The setup of every replica, apart from its limits.
@@ -99,15 +100,7 @@ public record ReplicaSpec(
 
     /** A copy with another {@code digestNanos}. */
     public ReplicaSpec withDigestNanos(Long nanos) {
-        return new ReplicaSpec(
-                snapshotEntries,
-                logCacheBytesMax,
-                leaseDriftPpm,
-                slowTurnsPpm,
-                loadedBytesMax,
-                snapshotLogBytesMax,
-                internalLimits,
-                nanos);
+        return new RecordDraft<>(this).set("digestNanos", nanos).build();
     }
 
     /** Whether leases serve reads. */

@@ -23,5 +23,9 @@ public enum RequestFeature {
     /** Clients of etcd double the pause before each retry, and retry only at current members. */
     BACKOFF,
     /** Clients of etcd also make their first attempt at a current member. */
-    SYNCED_ENDPOINTS
+    SYNCED_ENDPOINTS,
+    /** Queries closely follow commands of the application, and a lease that is held gets several keys. */
+    FOLLOW_UPS,
+    /** Shortly before the heal, one client makes each rare kind of request as root, and one as its own user. */
+    CANARIES
 }

@@ -39,7 +39,12 @@ final class Runbooks {
         if (hasReserve && dice.chance(LOW_SPACE_PERCENT) && plan.allows(FaultKind.LOW_SPACE)) {
             plan.faults().clear();
             plan.actions().clear();
-            plan.at(atNanos, FaultKind.LOW_SPACE, null, 0, plan.healNanos());
+            // With one of three voters down, the quorum needs even a single full disk.
+            boolean lacksVoter = plan.voters() == 3 && plan.allows(FaultKind.CRASH) && dice.chance(60);
+            if (lacksVoter) {
+                plan.at(1 + atNanos / 3, FaultKind.CRASH, null, plan.voters(), plan.healNanos());
+            }
+            plan.at(atNanos, FaultKind.LOW_SPACE, null, lacksVoter ? 1 : 0, plan.healNanos());
             plan.addAction(atNanos, ActionKind.FREE_SPACE, Manner.PATIENT);
         } else if (plan.nodes() > plan.voters() && dice.chance(REPLACEMENT_PERCENT)) {
             plan.addAction(atNanos, ActionKind.REPLACE_UNREADY, Manner.PATIENT);

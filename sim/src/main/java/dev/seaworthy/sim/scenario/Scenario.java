@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -269,80 +270,25 @@ public record Scenario(
 
     /** This scenario with another workload and server, and the faults and actions that are aimed at it. */
     Scenario served(WorkloadSpec calls, ServerSpec by, int entryBytesMax, String name, FaultPlan plan) {
-        return new Scenario(
-                format,
-                seed,
-                name,
-                nodes,
-                voters,
-                limits.withEntryBytesMax(entryBytesMax),
-                replica,
-                network,
-                disk,
-                machines.stream().map(MachineSpec::serving).toList(),
-                sessions,
-                calls,
-                plan.actions(),
-                plan.faults(),
-                healNanos,
-                operations,
-                expect,
-                by,
-                transferAtRest,
-                durable,
-                hosts);
+        return new RecordDraft<>(this)
+                .set("profile", name)
+                .set("limits.entryBytesMax", entryBytesMax)
+                .set("machines", machines.stream().map(MachineSpec::serving).toList())
+                .set("workload", calls)
+                .set("actions", plan.actions())
+                .set("faults", plan.faults())
+                .set("server", by)
+                .build();
     }
 
     /** This scenario with another expected failure; null for none. */
     public Scenario expecting(FailureSignature failure) {
-        return new Scenario(
-                format,
-                seed,
-                profile,
-                nodes,
-                voters,
-                limits,
-                replica,
-                network,
-                disk,
-                machines,
-                sessions,
-                workload,
-                actions,
-                faults,
-                healNanos,
-                operations,
-                failure,
-                server,
-                transferAtRest,
-                durable,
-                hosts);
+        return new RecordDraft<>(this).set("expect", failure).build();
     }
 
     /** This scenario with exactly these client operations before the heal; null for the whole workload. */
     public Scenario doing(List<ClientStep> steps) {
-        return new Scenario(
-                format,
-                seed,
-                profile,
-                nodes,
-                voters,
-                limits,
-                replica,
-                network,
-                disk,
-                machines,
-                sessions,
-                workload,
-                actions,
-                faults,
-                healNanos,
-                steps,
-                expect,
-                server,
-                transferAtRest,
-                durable,
-                hosts);
+        return new RecordDraft<>(this).set("operations", steps).build();
     }
 
     private static void check(List<ClientStep> operations, WorkloadSpec workload) {

@@ -125,6 +125,9 @@ public final class ScenarioGenerator {
         if (portfolio.profile() == Profile.GROUPS) {
             return GroupScenarioGenerator.generate(seed, GroupScenarioGenerator.GROUPS_MAX, Profile.GROUPS.word());
         }
+        if (portfolio.profile() == Profile.CANARY) {
+            return new CanaryScenarios(seed, portfolio).served();
+        }
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
         Scenario drawn = generateWithoutServer(seed, portfolio);
         boolean mayBeDurable =
@@ -140,6 +143,8 @@ public final class ScenarioGenerator {
     public static Scenario generateWithoutServer(long seed, Portfolio portfolio) {
         if (portfolio.profile() == Profile.GROUPS) {
             return generate(seed, portfolio);
+        } else if (portfolio.profile() == Profile.CANARY) {
+            return new CanaryScenarios(seed, portfolio).plain();
         }
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
         return generator.profile == Profile.CORPUS ? generator.mutant() : generator.scenario(portfolio.nodes());
@@ -430,7 +435,7 @@ public final class ScenarioGenerator {
                     actions.add(1);
                 }
             }
-            case CALM, CORPUS, DURABLE, GROUPS ->
+            case CALM, CORPUS, DURABLE, GROUPS, CANARY ->
                 throw new IllegalStateException(profile + " has no faults of its own");
         }
     }

@@ -5,6 +5,7 @@ import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 
@@ -175,35 +176,16 @@ public record ServerSpec(
 
     /** The same with other limits. */
     public ServerSpec with(ServerLimits server, WatchLimits watches) {
-        return with(server, watches, application, stress);
+        return new RecordDraft<>(this)
+                .set("limits", server)
+                .set("watchLimits", watches)
+                .build();
     }
 
     ServerSpec with(ApplicationSpec features, StressSpec load) {
-        return with(limits, watchLimits, features, load);
-    }
-
-    private ServerSpec with(ServerLimits server, WatchLimits watches, ApplicationSpec features, StressSpec load) {
-        return new ServerSpec(
-                server,
-                watches,
-                relayNodes,
-                workerMeanNanos,
-                etcdClientPpm,
-                memberPpm,
-                maintenancePpm,
-                applicationPpm,
-                burstPpm,
-                cancelPpm,
-                slowReaderPpm,
-                valueBytesMax,
-                clusterIdChangeNanos,
-                attemptNanos,
-                standbyNanos,
-                requestFeatures,
-                storeLimits,
-                compaction,
-                newCluster,
-                features,
-                load);
+        return new RecordDraft<>(this)
+                .set("application", features)
+                .set("stress", load)
+                .build();
     }
 }

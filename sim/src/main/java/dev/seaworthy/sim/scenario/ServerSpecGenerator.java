@@ -6,8 +6,10 @@ import dev.seaworthy.kv.watch.WatcherRegistry;
 import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
  */
 final class ServerSpecGenerator {
     private static final long SECOND_NANOS = 1_000_000_000;
+
+    private static final List<RequestFeature> OF_CANARIES = List.of(RequestFeature.FOLLOW_UPS, RequestFeature.CANARIES);
 
     private final Dice random;
     private final long unitNanos;
@@ -75,33 +79,37 @@ final class ServerSpecGenerator {
                 : drawn.with(application, null);
     }
 
+    /** Draws a server whose limits are never reached, and whose clients use every feature. */
+    ServerSpec drawForCanaries(int nodes, boolean changesMembers) {
+        List<RequestFeature> features = new ArrayList<>(Objects.requireNonNullElse(requestFeatures(), List.of()));
+        features.addAll(OF_CANARIES);
+        return new RecordDraft<>(plain)
+                .set("limits.users", users(false))
+                .set("workerMeanNanos", random.logUniform(10_000L, 300_000L))
+                .set("etcdClientPpm", 500_000)
+                .set("memberPpm", changesMembers ? share(25, 40_000, 100_000) : 0)
+                .set("maintenancePpm", 120_000)
+                .set("applicationPpm", 350_000)
+                .set("burstPpm", share(50, 100_000, 600_000))
+                .set("valueBytesMax", random.logUniform(16, 2_000))
+                .set("requestFeatures", features)
+                .set("application", application(nodes))
+                .build();
+    }
+
     /** Draws only the limits that do not depend on the sizes of a user's commands and answers. */
     ServerSpec drawForApplication() {
-        ServerLimits ample = plain.limits();
-        return plain.with(
-                new ServerLimits(
-                        calls(random.chance(30)),
-                        ample.responses(),
-                        ample.forwarding(),
-                        ample.leases(),
-                        ample.users(),
-                        ample.storeBytesMax()),
-                plain.watchLimits());
+        return new RecordDraft<>(plain)
+                .set("limits.calls", calls(random.chance(30)))
+                .build();
     }
 
     /** Often lowers the quota to one that bursts of writes reach. */
     private ServerSpec withSmallStore(ServerSpec spec) {
-        ServerLimits limits = spec.limits();
-        long quota = random.chance(50) ? random.logUniform(2_000, 20_000) : limits.storeBytesMax();
-        return spec.with(
-                new ServerLimits(
-                        limits.calls(),
-                        limits.responses(),
-                        limits.forwarding(),
-                        limits.leases(),
-                        limits.users(),
-                        quota),
-                spec.watchLimits());
+        long quota = random.chance(50)
+                ? random.logUniform(2_000, 20_000)
+                : spec.limits().storeBytesMax();
+        return new RecordDraft<>(spec).set("limits.storeBytesMax", quota).build();
     }
 
     private ApplicationSpec application(int nodes) {
@@ -136,12 +144,13 @@ final class ServerSpecGenerator {
 
     private List<RequestFeature> requestFeatures() {
         List<RequestFeature> features = Stream.of(RequestFeature.values())
-                .filter(feature -> random.chance(
-                        switch (feature) {
-                            case BACKOFF -> 90;
-                            case SYNCED_ENDPOINTS -> 80;
-                            default -> 50;
-                        }))
+                .filter(feature -> !OF_CANARIES.contains(feature)
+                        && random.chance(
+                                switch (feature) {
+                                    case BACKOFF -> 90;
+                                    case SYNCED_ENDPOINTS -> 80;
+                                    default -> 50;
+                                }))
                 .toList();
         return features.isEmpty() ? null : features;
     }

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.sim.kernel.RecordDraft;
+
 /**
  * What clients do. Each client has one open operation at a time and tries other nodes until the operation is answered
  * or the client gives up.
@@ -98,20 +100,12 @@ public record WorkloadSpec(
 
     /** The same, with this share of operations about a lock. */
     public WorkloadSpec with(Integer leases, Integer watching, Integer users, Integer locks) {
-        return new WorkloadSpec(
-                clients,
-                operationsPerClient,
-                keys,
-                getPpm,
-                anywherePpm,
-                localPpm,
-                thinkMeanNanos,
-                retryNanos,
-                giveUpNanos,
-                leases,
-                watching,
-                users,
-                locks);
+        return new RecordDraft<>(this)
+                .set("leasePpm", leases)
+                .set("watchers", watching)
+                .set("userPpm", users)
+                .set("lockPpm", locks)
+                .build();
     }
 
     /** Whether some operations are about leases. */

@@ -71,13 +71,10 @@ public interface Environment extends ClusterFacts {
     /** A client's request has reached a server. It may trigger faults and actions. */
     void onRequest(int node, Request<?> request);
 
-    /** A server has begun a leadership transfer. */
-    void onTransferBegun(int node);
-
     /** Whether a machine passes its readiness probe, without the read. */
     boolean isReady(int node);
 
-    /** Whether no fault other than {@link FaultKind#LOW_SPACE} has struck in this run. */
+    /** Whether the only faults are a lack of space, and perhaps the lasting loss of the last voter. */
     boolean lacksOnlySpace();
 
     /** Whether a node has that fault now. */

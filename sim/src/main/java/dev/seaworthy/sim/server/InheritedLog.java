@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.server;
 
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.kv.Identity;
@@ -103,6 +104,14 @@ public final class InheritedLog {
                             + of.apply(data.state()),
                     " instead of " + of.apply(expected.machine));
         }
+    }
+
+    /** Leases and timers would last longer if the first leader continued from an earlier time. */
+    public SnapshotMeta checkTime(SnapshotMeta saved) {
+        if (saved.timeNanos() < expected.machine.timeNanos()) {
+            world.report("Disaster", "WRONG_STATE", "the new cluster's time goes back to ", saved.timeNanos(), " ns");
+        }
+        return saved;
     }
 
     /** That of the whole state, which each founder must restore. */

@@ -116,7 +116,7 @@ public final class RemoteCall<R> {
         at.oracle().arrived(record);
         at.input(() -> handle = at.core().submit(call, new ServerEnd()));
         if (call.request() instanceof MaintenanceRequest.MoveLeader && !endedAtServer) {
-            world.onTransferBegun(at.node());
+            world.disturb(at.node());
         }
         if (!call.relayed()) {
             world.onRequest(at.node(), call.request());

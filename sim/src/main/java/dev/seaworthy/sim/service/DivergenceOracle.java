@@ -15,6 +15,7 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.world.World;
@@ -34,9 +35,6 @@ import java.util.stream.IntStream;
  */
 public final class DivergenceOracle {
     private static final String DIVERGENCE = "Divergence";
-
-    /** In production, the intervals are seconds. */
-    private static final int REPORTED_INTERVALS = 10;
 
     private final World world;
     private final ServiceModel model;
@@ -129,7 +127,8 @@ public final class DivergenceOracle {
         long intervalNanos = world.scenario().replica().digestNanos();
         long sinceNanos = world.now() - 2 * intervalNanos;
         // Whatever a fault has lost is repeated at doubling intervals.
-        long waitNanos = REPORTED_INTERVALS * intervalNanos + 2 * model.callNanos() + world.now() - source.sinceNanos;
+        long waitNanos =
+                TimeBound.REMEDY.units() * intervalNanos + 2 * model.callNanos() + world.now() - source.sinceNanos;
         world.checkBeforeEnd(waitNanos, () -> {
             Replica replica = model.replicas().replica(source.node);
             if (replica == null || !source.equals(current.get(source.node))) {

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.service;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
@@ -10,8 +11,6 @@ import java.util.Arrays;
 
 /** Judges the probes of each running process against what it can do, throughout a run. */
 public final class ProbeMonitor {
-    /** Within how many progress units a process must report that it cannot serve. */
-    private static final int NOTICED_UNITS = 6;
 
     private final World world;
     private final Processes processes;
@@ -20,12 +19,16 @@ public final class ProbeMonitor {
     /** By node, when it was last seen without a fault that it must report. */
     private final long[] ableNanos;
 
+    /** By node, when it last had to be ready. */
+    private final long[] readyNanos;
+
     /** @param stalledNanos after how long a write makes the disk count as stalled */
     public ProbeMonitor(World world, Processes processes, long stalledNanos) {
         this.world = world;
         this.processes = processes;
         this.stalledNanos = stalledNanos;
         ableNanos = new long[world.scenario().nodes() + 1];
+        readyNanos = new long[ableNanos.length];
         world.disturbances()
                 .onBegin(node -> Arrays.fill(
                         ableNanos, node, node == Disturbances.ALL ? ableNanos.length : node + 1, world.now()));
@@ -46,9 +49,12 @@ public final class ProbeMonitor {
     private void check(int node, ProcessHealth health) {
         String defect = defectToReport(node);
         // In the slow profile, writes wait for so long that the disk is rightly reported as stalled.
-        boolean serves = processes.mustServe(node)
+        boolean serves = processes.mustServe(
+                        node,
+                        readyNanos[node] > world.now() - world.disturbances().healthyNanos(node))
                 && world.scenario().disk().syncMinNanos()
                         <= world.scenario().limits().heartbeatNanos();
+        readyNanos[node] = serves ? world.now() : readyNanos[node];
         if (!world.judges(Check.HEALTH_IS_TRUE, serves || defect != null ? null : "either answer may be true")) {
             return;
         }
@@ -67,7 +73,7 @@ public final class ProbeMonitor {
     /** Why the process must not be ready; null if it may be. */
     private String defectToReport(int node) {
         boolean stalled = world.faults().suffers(node, FaultKind.STALL_DISK::equals);
-        long noticedNanos = NOTICED_UNITS * world.scenario().progressUnitNanos();
+        long noticedNanos = TimeBound.DETECTION.nanos(world.scenario());
         String defect;
         if (stalled && processes.isWriting(node)) {
             defect = "its disk hangs";

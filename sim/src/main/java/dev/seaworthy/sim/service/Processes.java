@@ -24,8 +24,12 @@ public interface Processes {
     /** Whether its log waits for a write. */
     boolean isWriting(int node);
 
-    /** Whether all its replicas must serve now. */
-    boolean mustServe(int node);
+    /**
+     * Whether it must be ready now.
+     *
+     * @param wasReady whether it has been ready since its last fault, so that its start is over
+     */
+    boolean mustServe(int node, boolean wasReady);
 
     /** Whether it is a learner that knows that it is to vote. */
     default boolean awaitsPromotion(int node) {

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
@@ -32,7 +33,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     public interface Owner extends ReplicaObserver {
         Oracles oracles();
 
-        DivergenceOracle divergences();
+        ServiceModel service();
 
         ProtocolTriggers triggers();
 
@@ -66,6 +67,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     private final int node;
     private final Owner owner;
     private final Oracles oracles;
+    private final ServiceMonitor progress;
     private final MachineClock clock;
     private final StallOracle stalls;
     private final ReplicaObserver tracer;
@@ -75,6 +77,8 @@ public final class ProtocolMonitor implements ReplicaObserver {
         this.owner = owner;
         node = (int) member.nodeId();
         oracles = owner.oracles();
+        progress = owner.service().monitor();
+        progress.onApplied(node, 0);
         clock = world.machine(node).clock();
         stalls = new StallOracle(node, world.timeoutNanos(), sink);
         tracer = world.isTraced()
@@ -91,6 +95,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onEffect(Effect effect) {
         if (owner.beforeEffect(effect)) {
+            progress.onEffect(node, effect);
             oracles.onEffect(node, effect);
             owner.onEffect(effect);
             owner.triggers().onEffect(effect);
@@ -110,6 +115,13 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onSent(Message message) {
         oracles.onSent(node, message);
+        if (message instanceof Message.TimeoutNow) {
+            progress.onTransfer(node);
+        } else if (message instanceof Message.InstallSnapshot
+                && node == oracles.leader()
+                && owner.service().runs(message.to())) {
+            owner.service().onSnapshotNeeded((int) message.to().nodeId());
+        }
         owner.triggers().onSent(message);
         tracer.onSent(message);
         owner.onSent(message);
@@ -128,7 +140,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onDivergence(Divergence found) {
         tracer.onDivergence(found);
-        owner.divergences().onReported(found, owner.replica().core().configuration());
+        owner.service().divergences().onReported(found, owner.replica().core().configuration());
         owner.onDivergence(found);
     }
 
@@ -140,6 +152,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onProbe(Enum<?> probe) {
         tracer.onProbe(probe);
+        if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
+            progress.onSlowLeaderReplaced(node);
+        }
         owner.onProbe(probe);
     }
 
@@ -152,7 +167,8 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onRestored(SnapshotMeta snapshot) {
         tracer.onRestored(snapshot);
-        owner.divergences().onRestored();
+        progress.onApplied(node, snapshot.last().index());
+        owner.service().divergences().onRestored();
         StateDigest state = owner.stateAt(snapshot.last().index());
         oracles.onRestored(node, snapshot, state.high(), state.low());
         owner.onRestored(snapshot);
@@ -161,7 +177,8 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
         tracer.onApplied(entry, result);
-        owner.divergences().onApplied(node, entry, startedAsDiverged);
+        progress.onApplied(node, entry.index());
+        owner.service().divergences().onApplied(node, entry, startedAsDiverged);
         StateDigest state = owner.stateAt(entry.index());
         byte[] known = result == null ? null : owner.resultOf(entry, result, state);
         boolean isFirst = oracles.onApplied(node, entry, known, state.high(), state.low());
@@ -186,6 +203,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onRefused(Reason reason) {
         tracer.onRefused(reason);
+        if (reason == Reason.TRANSFERRING) {
+            progress.onTransfer(node);
+        }
         owner.onRefused(reason);
     }
 

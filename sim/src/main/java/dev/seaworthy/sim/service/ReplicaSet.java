@@ -28,6 +28,17 @@ public interface ReplicaSet {
     /** Whether it must have noticed that its disk is full. */
     boolean suffersFromFullDisk(int node);
 
+    /** The first entry on the disk of a running replica. */
+    long firstIndex(int node);
+
+    /** The last entry that it does not have to keep. */
+    long compactableIndex(int node);
+
+    /** For how long a chunk from this node may wait for those of other groups; 0 if it sends none. */
+    default long rateLimitNanos(int node) {
+        return 0;
+    }
+
     /** Reports a violation of this group. */
     void report(FailureSignature failure, Object... story);
 }

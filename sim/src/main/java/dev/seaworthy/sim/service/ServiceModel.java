@@ -1,30 +1,42 @@
 package dev.seaworthy.sim.service;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.host.Replica;
-import dev.seaworthy.sim.oracle.ServiceBounds;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Which members must serve, and since when. Every bound on time before the end of a run refers to this.
+ * The service windows of one group: which members must serve, and since when. Every bound on time before the end of a
+ * run refers to this.
  *
  * <p>A member is <em>healthy</em> if no fault affects it, and its release is {@linkplain ReplicaSet#runsUsableRelease
- * usable}. It <em>serves</em> if it also has all its data and follows the leader closely, as a majority does, and
- * neither the leader nor the configuration changes. The other members do not matter. Other oracles check that a healthy
- * majority gets there.
+ * usable}. Its window opens as soon as it is seen to follow a leader closely, as a majority does. The
+ * {@link Obligation}s say by when that must be. Faults and the operator's actions {@linkplain #disturb close} the
+ * window. An election or a transfer that the group begins itself counts against its {@link OutageBudget}. A member that
+ * falls behind, or loses its leader, still has to serve.
+ *
+ * <p>A run with tiny limits or a noisy network is not {@linkplain #isStrict strict}: its load can exceed its capacity,
+ * so it owes only progress. Its calls are judged nevertheless, for as long as their member keeps up.
  */
 public final class ServiceModel {
     private static final long NEVER = Long.MAX_VALUE;
+
+    /** A disk that merges less may need a sync for each entry. */
+    private static final long MERGE_BYTES_MIN = 4_096;
+
+    /** With fewer trailing entries, one burst of writes can make a healthy follower need a snapshot. */
+    private static final int TRAILING_ENTRIES_MIN = 30;
 
     /** A leader with these faults may stay, and then has to let the others serve. */
     private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
@@ -32,27 +44,41 @@ public final class ServiceModel {
     /** These may slow a leader down so much that it has to be replaced. If it stays, it has to let the others serve. */
     static final Set<FaultKind> DELAYING = EnumSet.of(FaultKind.LOSS, FaultKind.BANDWIDTH, FaultKind.SLOW_DATABASE);
 
-    /** For how many progress units the frames that another fault has delayed may still arrive. */
-    private static final int AFTEREFFECT_UNITS = 4;
+    /** The same holds for these. On a host, an idle group need not notice them. */
+    private static final Set<FaultKind> OF_LEADER = EnumSet.of(
+            FaultKind.LOSS,
+            FaultKind.BANDWIDTH,
+            FaultKind.SLOW_DATABASE,
+            FaultKind.SLOW_DISK,
+            FaultKind.STALL_DISK,
+            FaultKind.FULL_DISK,
+            FaultKind.FILE_SHORTAGE);
 
     private final World world;
     private final ReplicaSet replicas;
-    private final ServiceBounds bounds;
     private final DivergenceOracle divergences;
+    private final ServiceMonitor monitor;
+    private final OutageBudget budget;
+    private final ObligationOracle obligations;
+    private final ElectionMonitor elections;
+    private final ProgressMonitor progress;
+    private final boolean isQuiet;
+    private final boolean isStrict;
+
+    /** By node, how many faults and actions have closed its window. */
+    private final long[] disturbances;
 
     /** By node, since when it has been healthy and has followed the leader closely. */
     private final long[] followsSinceNanos;
 
     /** By node, when something last held it up. */
-    private final long[] disturbedNanos;
+    private final long[] closedNanos;
 
     /** By node, when a frame from the leader was last lost. */
     private final long[] lostNanos;
 
     /** Since when that holds for a majority. */
     private long sinceNanos = NEVER;
-
-    private int leader;
 
     /** Until when calls may end that a leader with a {@linkplain #DELAYING delaying} fault has served. */
     private long delayedUntilNanos;
@@ -66,21 +92,62 @@ public final class ServiceModel {
         this.world = world;
         this.replicas = replicas;
         divergences = new DivergenceOracle(world, this);
-        bounds = ServiceBounds.of(world.scenario());
+        monitor = new ServiceMonitor(world, this);
+        budget = new OutageBudget(world, this);
+        obligations = new ObligationOracle(world, replicas);
+        elections = new ElectionMonitor(world, this);
+        progress = new ProgressMonitor(world, this);
+        isQuiet =
+                world.scenario().network().hasNoNoise() && world.scenario().progressUnitNanos() == world.timeoutNanos();
+        isStrict = world.scenario().hosts() != null || isQuiet && hasUsualWindows(world.scenario());
         followsSinceNanos = new long[world.scenario().nodes() + 1];
         Arrays.fill(followsSinceNanos, NEVER);
-        disturbedNanos = new long[followsSinceNanos.length];
+        closedNanos = new long[followsSinceNanos.length];
+        disturbances = new long[followsSinceNanos.length];
         lostNanos = new long[followsSinceNanos.length];
         world.disturbances().onBegin(this::disturb);
     }
 
-    public ServiceBounds bounds() {
-        return bounds;
+    private static boolean hasUsualWindows(Scenario scenario) {
+        Limits limits = scenario.limits();
+        Limits usual = Limits.DEFAULT;
+        return limits.appendEntriesMax() >= usual.appendEntriesMax()
+                && limits.appendBytesMax() >= usual.appendBytesMax()
+                && limits.inflightMessagesMax() >= usual.inflightMessagesMax()
+                && limits.inflightBytesMax() >= usual.inflightBytesMax()
+                && scenario.disk().queueBatchesMax() == null
+                && Objects.requireNonNullElse(scenario.disk().mergeBytesMax(), Long.MAX_VALUE) >= MERGE_BYTES_MIN;
+    }
+
+    /** Whether the capacity of healthy members is far above the load, so that they have no reason to fall behind. */
+    public boolean isStrict() {
+        return isStrict;
+    }
+
+    public ServiceMonitor monitor() {
+        return monitor;
+    }
+
+    public ObligationOracle obligations() {
+        return obligations;
+    }
+
+    OutageBudget budget() {
+        return budget;
+    }
+
+    int leader() {
+        return replicas.oracles().leader();
+    }
+
+    public boolean allRunNewestRelease() {
+        return IntStream.range(1, closedNanos.length).allMatch(replicas::runsNewestRelease);
     }
 
     /** Within how long a call that ends now must have succeeded. */
     public long callNanos() {
-        return world.now() < delayedUntilNanos ? bounds.noisyCallNanos() : bounds.callNanos();
+        return (isQuiet && world.now() >= delayedUntilNanos ? TimeBound.CALL : TimeBound.RETRIES)
+                .nanos(world.scenario());
     }
 
     public boolean isHealthy(int node) {
@@ -124,13 +191,8 @@ public final class ServiceModel {
 
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     public String excuse(int node, long arrivedNanos) {
-        if (servingSinceNanos(node) <= arrivedNanos - bounds.settleNanos()) {
-            // Members are checked only periodically.
-            return replicas.replica(node).core().leaderId() == 0
-                            && (world.network().hasStalled(arrivedNanos - bounds.settleNanos())
-                                    || lostNanos[node] > arrivedNanos - bounds.settleNanos())
-                    ? "heartbeats were delayed or lost"
-                    : null;
+        if (servingSinceNanos(node) <= arrivedNanos - TimeBound.CALL.nanos(world.scenario())) {
+            return null;
         } else if (!isMember(node)) {
             return "the process is no member";
         } else if (!isHealthy(node)) {
@@ -138,7 +200,7 @@ public final class ServiceModel {
         } else if (!hasHealthyQuorum(replicas.oracles().committedConfiguration())) {
             return "no majority is healthy";
         }
-        return leader != 0 && !isHealthy(leader) ? "the leader has a fault" : "the majority is settling";
+        return leader() != 0 && !isHealthy(leader()) ? "the leader has a fault" : "the majority is settling";
     }
 
     /** Whether all members have had to serve since this time. */
@@ -147,101 +209,135 @@ public final class ServiceModel {
                 .allMatch(it -> runs(it) && excuse((int) it.nodeId(), nanos) == null);
     }
 
-    /** Something may hold up a member for a while, or {@linkplain Disturbances#ALL all}. */
+    /** A fault or an action of the operator may hold up a member for a while, or {@linkplain Disturbances#ALL all}. */
     public void disturb(int node) {
-        if (node == Disturbances.ALL || node == leader) {
+        int affected = node == leader() ? Disturbances.ALL : node;
+        disturbances[affected]++;
+        budget.renew();
+        elections.onDisturbed(node);
+        close(affected);
+    }
+
+    /** Changes whenever a fault or an action holds up this member. */
+    long disturbances(int node) {
+        return disturbances[node] + disturbances[Disturbances.ALL];
+    }
+
+    /** The group itself holds up a member, or all. */
+    void interrupt(int node, String cause) {
+        if (isStrict && (node == Disturbances.ALL ? sinceNanos : servingSinceNanos(node)) != NEVER) {
+            budget.charge(cause);
+        }
+        close(node);
+    }
+
+    /** The leader no longer has the entries that a member lacks. */
+    void onSnapshotNeeded(int node) {
+        if (world.scenario().limits().trailingEntries() < TRAILING_ENTRIES_MIN
+                || world.scenario().replica().internalLimits() != null) {
+            close(node);
+        } else {
+            interrupt(node, "a snapshot for n" + node);
+        }
+    }
+
+    /** The election timeout of a member has passed. That is excused only if the network has withheld heartbeats. */
+    void onLeaderMissed(int node) {
+        long recentNanos = world.now() - TimeBound.REACTION.nanos(world.scenario());
+        if (world.network().hasStalled(recentNanos) || lostNanos[node] > recentNanos) {
+            close(node);
+        }
+    }
+
+    private void close(int node) {
+        if (node == Disturbances.ALL) {
             Arrays.fill(followsSinceNanos, NEVER);
         }
         followsSinceNanos[node] = NEVER;
-        disturbedNanos[node] = world.now();
+        closedNanos[node] = world.now();
         updateMajority();
     }
 
     /** The network has lost a frame. */
     public void onFrameLost(int from, int to) {
-        lostNanos[to] = from == leader ? world.now() : lostNanos[to];
+        lostNanos[to] = from == leader() ? world.now() : lostNanos[to];
     }
 
-    public void onEvent(TriggerEvent event, int node) {
-        switch (event) {
-            case BECAME_LEADER -> disturb(Disturbances.ALL);
-            case STEPPED_DOWN, CONFIGURATION_APPENDED, TRANSFER_STARTED, SNAPSHOT_INSTALLED -> disturb(node);
-            default -> {}
-        }
-    }
-
-    /** Called twice per progress unit. */
+    /** Opens windows, and judges the obligations that members and hosts share. Called twice per progress unit. */
     public void check() {
-        leader = replicas.oracles().leader();
-        Replica leading = leader == 0 ? null : replicas.replica(leader);
-        boolean isLed = leading != null && isSteady(leading.core());
-        if (isLed && leadsInSpiteOfDelays()) {
-            delayedUntilNanos = world.now() + bounds.noisyCallNanos();
+        int leader = leader();
+        boolean isLed = leader != 0 && isSteady(leader);
+        if (isLed && leadsInSpiteOfDelays(leader)) {
+            delayedUntilNanos = world.now() + TimeBound.RETRIES.nanos(world.scenario());
         }
         for (int node = 1; node < followsSinceNanos.length; node++) {
-            followsSinceNanos[node] = isLed && follows(node) ? Math.min(followsSinceNanos[node], world.now()) : NEVER;
+            boolean isOpen = isLed
+                    && isHealthy(node)
+                    && isMember(node)
+                    && (isStrict && follows(node) || hasCaughtUp(node, leader));
+            followsSinceNanos[node] = isOpen ? Math.min(followsSinceNanos[node], world.now()) : NEVER;
         }
         updateMajority();
         dueIndex = lastIndex;
-        lastIndex = leading == null ? lastIndex : leading.core().lastEntry().index();
+        lastIndex = leader == 0 ? lastIndex : monitor.lastIndex(leader);
+        obligations.beginRound();
+        elections.check();
+        progress.check();
     }
 
-    /** During a transfer, the leader rejects writes. Other oracles bound how long it may take. */
-    private boolean isSteady(RaftCore leading) {
-        return (isHealthy(leader) || leadsInSpiteOfItsDisk() || leadsInSpiteOfDelays())
-                && !leading.configuration().isJoint()
-                && leading.status().transferTarget() == null
-                && leading.configurationIndex() == replicas.oracles().committedConfigurationIndex();
+    boolean follows(int node) {
+        return followsSinceNanos[node] != NEVER;
+    }
+
+    /** {@link Obligation#SERVICE} bounds how long a transfer or a change of members may take. */
+    private boolean isSteady(int leader) {
+        return (isHealthy(leader) || leadsInSpiteOfItsDisk(leader) || leadsInSpiteOfDelays(leader))
+                && !monitor.isTransferring()
+                && !monitor.configuration(leader).isJoint()
+                && replicas.oracles().ghost().electorate(leader).index()
+                        == replicas.oracles().committedConfigurationIndex();
+    }
+
+    private boolean hasCaughtUp(int node, int leader) {
+        return !replicas.isRecovering(node)
+                && (monitor.leaderOf(node) == leader && monitor.appliedIndex(node) >= dueIndex
+                        || hasHadTimeToCatchUp(node, leader));
     }
 
     /** The others commit without the leader's disk. But a database on that disk must apply each command. */
-    private boolean leadsInSpiteOfItsDisk() {
+    private boolean leadsInSpiteOfItsDisk(int leader) {
         return replicas.runsUsableRelease(leader)
                 && !replicas.hasDatabase(leader)
+                && world.faults().hasSufferedOnly(leader, TOLERABLE, TimeBound.DETECTION.nanos(world.scenario()));
+    }
+
+    private boolean leadsInSpiteOfDelays(int leader) {
+        long nanos = TimeBound.ELECTION.nanos(world.scenario());
+        return !isHealthy(leader)
+                && world.now() - closedNanos[Disturbances.ALL] > nanos
+                && allRunNewestRelease()
                 && world.faults()
                         .hasSufferedOnly(
-                                leader,
-                                TOLERABLE,
-                                AFTEREFFECT_UNITS * world.scenario().progressUnitNanos());
-    }
-
-    private boolean leadsInSpiteOfDelays() {
-        return !isHealthy(leader)
-                && world.now() - Math.max(disturbedNanos[leader], disturbedNanos[Disturbances.ALL])
-                        > bounds.electionNanos()
-                && IntStream.range(1, disturbedNanos.length).allMatch(replicas::runsNewestRelease)
-                && world.faults().hasSufferedOnly(leader, DELAYING, bounds.electionNanos());
-    }
-
-    private boolean follows(int node) {
-        return isHealthy(node)
-                && isMember(node)
-                && !replicas.isRecovering(node)
-                && (replicas.replica(node).core().leaderId() == leader
-                                && replicas.replica(node).appliedIndex() >= dueIndex
-                        || hasHadTimeToCatchUp(node));
+                                leader, isStrict && world.scenario().hosts() == null ? OF_LEADER : DELAYING, nanos);
     }
 
     /** Only the disks and links of hosts have a longest delay. A snapshot has none, because of its rate limit. */
-    private boolean hasHadTimeToCatchUp(int node) {
-        long undisturbedNanos = world.now() - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
+    private boolean hasHadTimeToCatchUp(int node, int leader) {
+        long undisturbedNanos = world.now() - Math.max(closedNanos[node], closedNanos[Disturbances.ALL]);
+        long healthyNanos = Math.min(
+                world.disturbances().healthyNanos(node), world.disturbances().healthyNanos(leader));
         return world.scenario().hosts() != null
-                && replicas.replica(node).core().lastEntry().index()
-                        >= replicas.replica(leader).core().baseEntry().index()
-                && Math.min(
-                                undisturbedNanos,
-                                Math.min(
-                                        world.disturbances().healthyNanos(node),
-                                        world.disturbances().healthyNanos(leader)))
-                        >= 3 * world.timeoutNanos() / 2;
+                && monitor.lastIndex(node) >= replicas.oracles().ghost().logs().base(leader)
+                && Math.min(undisturbedNanos, healthyNanos) >= TimeBound.REACTION.nanos(world.scenario());
     }
 
     boolean isMember(int node) {
-        Configuration members = replicas.oracles().committedConfiguration();
-        Replica replica = replicas.replica(node);
-        return replica == null
-                ? members.members().stream().anyMatch(it -> it.nodeId() == node)
-                : members.contains(replica.core().self());
+        for (Member member : replicas.oracles().committedConfiguration().members()) {
+            if (member.nodeId() == node && (replicas.replica(node) == null || runs(member))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void updateMajority() {

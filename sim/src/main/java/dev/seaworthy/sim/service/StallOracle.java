@@ -4,13 +4,13 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 
 /**
  * Checks that a replica reports a stall if, and only if, it has long applied nothing of what it knows to be committed.
  */
 public final class StallOracle {
-    private static final int STALLED_TIMEOUTS = 3;
 
     private final int node;
     private final long timeoutNanos;
@@ -48,13 +48,14 @@ public final class StallOracle {
             return;
         }
         if (replica.isStalled()
-                && (appliedIndex >= committedIndex || nowNanos - appliedNanos < STALLED_TIMEOUTS * timeoutNanos)) {
+                && (appliedIndex >= committedIndex
+                        || nowNanos - appliedNanos < TimeBound.RETRIES.units() * timeoutNanos)) {
             sink.report(
                     "Health",
                     "FALSE_STALL",
                     Sentence.node(node),
                     " reports a stall, although it applies what is committed");
-        } else if (!replica.isStalled() && nowNanos - STALLED_TIMEOUTS * timeoutNanos > waitingNanos) {
+        } else if (!replica.isStalled() && nowNanos - TimeBound.RETRIES.units() * timeoutNanos > waitingNanos) {
             sink.report(
                     "Health",
                     "SILENT_STALL",

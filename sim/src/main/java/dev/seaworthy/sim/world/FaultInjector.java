@@ -5,6 +5,7 @@ import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.PartitionShape;
@@ -13,6 +14,7 @@ import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,6 +34,15 @@ public final class FaultInjector {
     private static final int FULL = 9;
 
     private static final long WRITES_BEFORE_ERROR = 12;
+
+    /** These can make the confirmations of several reads in a row late. */
+    private static final Set<FaultKind> DELAYING = EnumSet.of(
+            FaultKind.DELAY,
+            FaultKind.BANDWIDTH,
+            FaultKind.ECHO,
+            FaultKind.STALE,
+            FaultKind.SLOW_DISK,
+            FaultKind.STALL_DISK);
 
     /** @param node 0 for all */
     private record Active(Fault fault, int node) {
@@ -61,6 +72,9 @@ public final class FaultInjector {
     private final EnumMap<FaultKind, Long> endedNanos = new EnumMap<>(FaultKind.class);
     private Cluster cluster;
     private boolean healed;
+
+    /** See {@link #lasting}; null if it may have changed. */
+    private List<String> lasting;
 
     FaultInjector(World world) {
         this.world = world;
@@ -122,6 +136,7 @@ public final class FaultInjector {
     void cancelActive() {
         List<Active> ended = List.copyOf(active.values());
         active.clear();
+        lasting = null;
         world.network().endAll();
         world.diskTimes().endAll();
         for (Active fault : ended) {
@@ -142,6 +157,10 @@ public final class FaultInjector {
             countFault(kind);
         }
         active.put(i, new Active(fault, node));
+        lasting = null;
+        if (DELAYING.contains(kind)) {
+            world.outcomes().onDelays(world.untilHeal(fault.forNanos()) + TimeBound.RETRIES.nanos(world.scenario()));
+        }
         if (kind.disturbs()) {
             world.disturbances().begin(active.get(i).disturbed());
         }
@@ -241,6 +260,7 @@ public final class FaultInjector {
     /** Returns false if the heal or a lull has already ended the fault. */
     private boolean end(int i) {
         Active ended = active.remove(i);
+        lasting = null;
         if (ended == null) {
             return false;
         }
@@ -320,6 +340,7 @@ public final class FaultInjector {
         healed = true;
         List<Active> ended = List.copyOf(active.values());
         active.clear();
+        lasting = null;
         // A paused process runs below, and may still report one of them.
         ended.forEach(it -> endedNanos.put(it.fault().kind(), world.now()));
         world.emit(FaultEvent.Healed::new);
@@ -352,6 +373,19 @@ public final class FaultInjector {
         return active.values().stream().anyMatch(it -> it.fault().kind() == kind);
     }
 
+    /** The sorted names of the active faults that last for longer than an election may take. */
+    List<String> lasting() {
+        if (lasting == null) {
+            lasting = active.values().stream()
+                    .map(Active::fault)
+                    .filter(it -> it.kind().disturbs() && it.forNanos() > TimeBound.ELECTION.nanos(world.scenario()))
+                    .map(it -> it.kind().name().toLowerCase(Locale.ROOT))
+                    .sorted()
+                    .toList();
+        }
+        return lasting;
+    }
+
     /** When one was last active; negative if none ever was. */
     public long lastActiveNanos(FaultKind kind) {
         return isActive(kind) ? world.now() : endedNanos.getOrDefault(kind, -1L);
@@ -359,8 +393,12 @@ public final class FaultInjector {
 
     /** Whether a fault of such a kind is active at a machine. */
     public boolean suffers(int id, Predicate<FaultKind> kinds) {
-        return active.values().stream()
-                .anyMatch(it -> it.affects(id) && kinds.test(it.fault().kind()));
+        for (Active it : active.values()) {
+            if (it.affects(id) && kinds.test(it.fault().kind())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a machine has a fault of these kinds, and for so long has had no other, nor has one ended anywhere. */

@@ -5,7 +5,11 @@ import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.Volume;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.kernel.RandomStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** The hardware of one node: a clock and a disk, which outlive its processes. */
 public final class Machine {
@@ -20,6 +24,7 @@ public final class Machine {
     private final MachineClock clock;
     private final DiskQueue work;
     private final DiskQueue database;
+    private final Map<String, LongSupplier> budgets = new TreeMap<>();
     private Volume volume;
     private int endedProcesses;
 
@@ -59,6 +64,20 @@ public final class Machine {
         return volume;
     }
 
+    /** The present process must have returned all bytes of this budget when it is at rest. */
+    public void watchBudget(String name, LongSupplier heldBytes) {
+        budgets.put(name, heldBytes);
+    }
+
+    /** Describes a budget that is not back at zero; empty if all are. */
+    public Optional<String> heldBudget() {
+        return budgets.entrySet().stream()
+                .filter(it -> it.getValue().getAsLong() != 0)
+                .findFirst()
+                .map(it ->
+                        "n" + id + " holds " + it.getValue().getAsLong() + " bytes of its budget for " + it.getKey());
+    }
+
     /** Returns what runs a task after a delay, unless the present process has ended by then. */
     public BiConsumer<Long, Runnable> tasksOfProcess() {
         int ended = endedProcesses;
@@ -93,6 +112,7 @@ public final class Machine {
     /** The process is gone. The machine keeps what it has written, but its pending syncs are no longer awaited. */
     public void endProcess() {
         endedProcesses++;
+        budgets.clear();
         volume.close();
         work.onProcessEnded();
         database.onProcessEnded();

@@ -139,8 +139,8 @@ public final class World implements ViolationSink {
     }
 
     @Override
-    public boolean judges(Check check, String excuse) {
-        cases.add(check, excuse);
+    public boolean judges(Check check, String excuse, String form) {
+        cases.add(check, excuse, form, faults.lasting());
         return excuse == null;
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,10 +14,10 @@ class LivenessOracleTest {
     private static final long HEAL = 10_000 * MILLI;
     private static final long TIMEOUT = 100 * MILLI;
     private static final long RETRY = 50 * MILLI;
-    private static final long LEADER_BOUND = LivenessOracle.LEADER_WITHIN_TIMEOUTS * TIMEOUT;
+    private static final long LEADER_BOUND = TimeBound.ELECTION.units() * TIMEOUT;
     private static final long ANSWER_BOUND =
-            LivenessOracle.ANSWER_WITHIN_TIMEOUTS * TIMEOUT + LivenessOracle.ANSWER_WITHIN_RETRIES * 3 * RETRY;
-    private static final long CONVERGENCE_BOUND = LivenessOracle.CONVERGENCE_WITHIN_TIMEOUTS * TIMEOUT;
+            TimeBound.ANSWER.units() * TIMEOUT + LivenessOracle.ANSWER_WITHIN_RETRIES * 3 * RETRY;
+    private static final long CONVERGENCE_BOUND = TimeBound.CONVERGENCE.units() * TIMEOUT;
 
     private final List<String> violations = new ArrayList<>();
     private final LivenessOracle oracle = new LivenessOracle(
@@ -65,8 +66,8 @@ class LivenessOracleTest {
         cluster.waitsSince = HEAL + 500 * MILLI;
         oracle.isSettled(HEAL + 500 * MILLI + ANSWER_BOUND + 1, cluster);
         assertEquals(
-                List.of(
-                        "Liveness: c2 has waited 4300 ms for an answer since the cluster was healed, with n1 as leader"),
+                List.of("Liveness: c2 has waited 4300 ms for an answer since the cluster was healed,"
+                        + " with n1 as leader"),
                 violations);
     }
 

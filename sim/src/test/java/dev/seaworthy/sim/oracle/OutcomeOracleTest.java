@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeOracleTest {
     private static final long MILLI = 1_000_000;
-    private static final long BOUND = 400 * MILLI;
+    private static final long BOUND = 600 * MILLI;
 
     private final List<String> violations = new ArrayList<>();
     private final OutcomeOracle oracle =
@@ -23,17 +23,16 @@ class OutcomeOracleTest {
         oracle.ran(1, 5 * MILLI + BOUND);
         assertEquals(List.of(), violations);
         oracle.ran(1, 6 * MILLI + BOUND);
-        assertEquals(List.of("Outcome: n1 has had a linearizable read for 401 ms without an outcome"), violations);
+        assertEquals(List.of("Outcome: n1 has had a linearizable read for 601 ms without an outcome"), violations);
     }
 
     @Test
-    void boundGrowsWithTheLongestReadThatHasEnded() {
-        oracle.read(1, 0).answered();
-        oracle.ran(1, 200 * MILLI);
-        oracle.read(1, 200 * MILLI);
-        oracle.ran(1, 800 * MILLI);
+    void boundGrowsByTwiceTheInjectedDelay() {
+        oracle.read(1, 0);
+        oracle.onDelays(BOUND);
+        oracle.ran(1, 3 * BOUND);
         assertEquals(List.of(), violations);
-        oracle.ran(1, 801 * MILLI);
+        oracle.ran(1, 3 * BOUND + 1);
         assertEquals(1, violations.size());
     }
 
@@ -69,21 +68,6 @@ class OutcomeOracleTest {
         change.answered();
         assertNull(oracle.oldestPendingRequest(2));
         assertNull(oracle.oldestPendingRequest(1));
-    }
-
-    @Test
-    void transferIsOwedFromTheEndOfTheAllowanceThatHoldsWhenItBegins() {
-        long[] allowance = {10 * MILLI};
-        oracle.transfer(1, 0, () -> allowance[0]);
-        assertEquals(10 * MILLI, oracle.owesSince(1));
-
-        allowance[0] = 50 * MILLI;
-        oracle.ran(1, MILLI);
-        assertEquals(51 * MILLI, oracle.owesSince(1));
-
-        allowance[0] = 900 * MILLI;
-        oracle.ran(1, 2 * MILLI);
-        assertEquals(51 * MILLI, oracle.owesSince(1));
     }
 
     @Test

@@ -260,6 +260,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("df442375e4df0aa48aba96e64991996d", digest.hex());
+        assertEquals("167ba1e3019e58b54c09e8b0bedb6aeb", digest.hex());
     }
 }

@@ -55,8 +55,13 @@ public final class SpaceBudget implements SpaceGauge {
         if (reservations.isEmpty() || usable == Long.MAX_VALUE) {
             return usable;
         }
-        long atLeast = usable - reservations.stream().mapToLong(it -> it.bytes).sum();
+        long atLeast = usable - reservedBytes();
         return atLeast > limits.spaceAgainBytes() + PLENTY_BYTES ? atLeast : usable - unwrittenBytes();
+    }
+
+    /** The sum of all reservations, written or not. */
+    public long reservedBytes() {
+        return reservations.stream().mapToLong(it -> it.bytes).sum();
     }
 
     private long unwrittenBytes() {

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.ProcessGhostState;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -29,7 +30,7 @@ public final class ProtocolConformanceOracles {
             FlowOracle.FLOW,
             ReadConfirmationOracle.READ_CONFIRMED,
             NewVoterQuorumOracle.ROLL_CALL,
-            CalmOracle.PROGRESS,
+            Obligation.COMMIT.property,
             SnapshotScheduleOracle.SNAPSHOT_SCHEDULE);
 
     private final ProcessGhostState process;

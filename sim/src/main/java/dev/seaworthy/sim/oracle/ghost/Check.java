@@ -35,7 +35,26 @@ public enum Check {
     /** A group moves in time. A case is one periodic check of one move. */
     MOVE_ENDS,
     /** The remedies for full disks work. A case is one call of the operator. */
-    SPACE_CAN_BE_FREED;
+    SPACE_CAN_BE_FREED,
+    /** A healthy member begins to serve in time. A case is one periodic check of one member. */
+    MEMBER_CATCHES_UP,
+    /** A request gets its outcome. A case is one periodic check of one member that owes one. */
+    OUTCOME_IS_REPORTED,
+    /** A member is named and promoted in time. A case is one periodic check of one that is not yet. */
+    MEMBER_IS_RECORDED,
+    /** The version of the state machine rises in time. A case is one periodic check while it could. */
+    VERSION_RISES,
+    /** A better priority gets the leadership. A case is one periodic check while it lacks it. */
+    PRIORITY_IS_FOLLOWED,
+    /** Calls take about as long as the healthy majority needs. A case is one read or write of keys. */
+    LATENCY_IS_LOW,
+    /** The cause of a rejection, such as a limit, has held. A case is one rejection. */
+    REJECTION_IS_TRUE,
+    /** A call that succeeds had the privileges that it needs. A case is one such call while there are users. */
+    ACCESS_GRANTED_RIGHTLY;
+
+    /** Begins the name of a count of judged cases by their form and by the lasting faults. */
+    public static final String CELL = "where ";
 
     /** Separates the name of a check from an excuse. */
     public static final String SEPARATOR = ": ";

@@ -34,6 +34,11 @@ public interface ViolationSink {
 
     /** Counts a case of a check, and returns whether the check applies to it: whether the excuse is null. */
     default boolean judges(Check check, String excuse) {
+        return judges(check, excuse, "");
+    }
+
+    /** The same for a check whose cases have different forms, such as the kinds of requests. */
+    default boolean judges(Check check, String excuse, String form) {
         return excuse == null;
     }
 }

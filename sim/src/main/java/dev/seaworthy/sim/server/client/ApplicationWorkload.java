@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.client;
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
+import dev.seaworthy.sim.scenario.RequestFeature;
 
 /** Operations on the state machine beside the store, and on their sessions. Stateless. */
 final class ApplicationWorkload {
@@ -24,6 +25,12 @@ final class ApplicationWorkload {
         } else {
             operation.begin(() -> "command for the application");
             execute(operation, client);
+            if (KeyWorkload.keys(operation).uses(RequestFeature.FOLLOW_UPS, 50)) {
+                // Some arrive between the commit of the command and its application.
+                operation.after(
+                        operation.draws.between(1, 1 + operation.units(1) / 150),
+                        () -> client.query(operation, true, answer -> {}));
+            }
             if (percentile < 41) {
                 whileUnderWay(operation, () -> client.close(operation));
             } else if (percentile < 51) {

@@ -4,6 +4,7 @@ import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.scenario.RequestFeature;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
 import java.util.List;
 
@@ -51,6 +52,9 @@ final class LeaseWorkload {
             public void onGranted(long lease) {
                 Put put = new Put(KeyWorkload.keys(operation).key(), operation.uniqueValue(), false, lease, false);
                 KeyWorkload.write(operation, library, put, outcome -> {});
+                if (KeyWorkload.keys(operation).uses(RequestFeature.FOLLOW_UPS, 60)) {
+                    onGranted(lease);
+                }
             }
 
             @Override

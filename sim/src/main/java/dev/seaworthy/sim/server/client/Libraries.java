@@ -66,6 +66,11 @@ final class Libraries {
         return all.get(2);
     }
 
+    /** Has the certificate of the client's own user. */
+    ClientLibrary certifiedUser() {
+        return all.get(3);
+    }
+
     /** For the state machine beside the store, which etcd's clients do not know. */
     CoreClient application() {
         return application;

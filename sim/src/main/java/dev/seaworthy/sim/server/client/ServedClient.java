@@ -9,9 +9,11 @@ import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.MembershipAction;
+import dev.seaworthy.sim.scenario.RequestFeature;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.server.Environment;
@@ -26,8 +28,6 @@ import java.util.TreeMap;
  */
 final class ServedClient {
     private static final long CERTAIN_PPM = KeyedRandom.CERTAIN_PPM;
-    /** How long an operation with all its calls may take, in progress units. */
-    private static final int OPERATION_UNITS_MAX = 100;
 
     /** No operation from this number on has begun. */
     long nextOperation;
@@ -68,6 +68,17 @@ final class ServedClient {
                 standby.begin();
             }
         });
+    }
+
+    void scheduleCanary() {
+        Operation operation = operation(workload.operationsPerClient() + 3L);
+        long atNanos = world.scenario().healNanos() - operation.units(2 + number);
+        if (atNanos > world.now()
+                && (number == 1 || number == 2 && workload.hasUsers())
+                && KeyWorkload.keys(operation).uses(RequestFeature.CANARIES, 100)) {
+            ClientLibrary library = number == 1 ? libraries.certifiedRoot() : libraries.certifiedUser();
+            world.schedule(atNanos, 0, () -> CanaryClient.call(operation, library.channel()));
+        }
     }
 
     /** Creates the subscription of this client. */
@@ -202,7 +213,7 @@ final class ServedClient {
         if (closingNanos >= 0) {
             return done ? -1 : closingNanos;
         }
-        long dueNanos = lastBegunNanos + OPERATION_UNITS_MAX * world.scenario().progressUnitNanos();
+        long dueNanos = lastBegunNanos + TimeBound.BALANCE.nanos(world.scenario());
         return hasBegunAll && dueNanos < world.now() ? dueNanos : -1;
     }
 

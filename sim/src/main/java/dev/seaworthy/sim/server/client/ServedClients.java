@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.client;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
@@ -14,8 +15,6 @@ import java.util.Optional;
 
 /** All clients and watchers of a served run, and the steps in which the run comes to rest. Not thread safe. */
 public final class ServedClients {
-    /** How long after the last operation a watcher may still miss something, in progress units per node. */
-    private static final int SEEN_WITHIN_UNITS = 20;
 
     private final Environment world;
     private final List<ServedClient> clients = new ArrayList<>();
@@ -48,6 +47,7 @@ public final class ServedClients {
 
     public void start() {
         clients.forEach(ServedClient::scheduleNext);
+        clients.forEach(ServedClient::scheduleCanary);
         watchers.forEach(Watcher::start);
         if (world.spec().application() != null) {
             clients.stream()
@@ -111,7 +111,7 @@ public final class ServedClients {
      */
     public boolean stopWatchers() {
         restSinceNanos = restSinceNanos < 0 ? world.now() : restSinceNanos;
-        long withinNanos = (long) SEEN_WITHIN_UNITS
+        long withinNanos = (long) TimeBound.ELECTION.units()
                 * world.scenario().nodes()
                 * world.scenario().progressUnitNanos();
         for (int i = 0; i < watchers.size() && !watchersStopped; i++) {

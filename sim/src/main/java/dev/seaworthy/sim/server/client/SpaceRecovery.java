@@ -9,6 +9,7 @@ import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.CallFormatter;
 import java.util.function.Consumer;
@@ -20,8 +21,6 @@ import java.util.stream.IntStream;
  * checks that the lack of space raises the alarm, and blocks none of these.
  */
 final class SpaceRecovery {
-    /** For how many progress units a step may fail while the members learn of each other's disks. */
-    private static final int STEP_UNITS_MAX = 8;
 
     private final OperatorSession session;
     private final Environment world;
@@ -65,7 +64,7 @@ final class SpaceRecovery {
     }
 
     private void snapshot(int node, long index) {
-        if (node > world.scenario().voters()) {
+        if (node > runningVoters()) {
             session.operation().end("space is freed");
             world.onSpaceFreed();
             return;
@@ -81,8 +80,7 @@ final class SpaceRecovery {
 
     /** @param node 0 for any voter */
     private <R> void repeat(int node, Request<R> request, Predicate<Outcome<R>> succeeded, Consumer<Outcome<R>> next) {
-        int target =
-                node == 0 ? 1 + session.operation().draws.below(world.scenario().voters()) : node;
+        int target = node == 0 ? 1 + session.operation().draws.below(runningVoters()) : node;
         long sentNanos = world.now();
         session.call(target, request, outcome -> {
             if (node == 0 && world.needsSnapshot(target)) {
@@ -107,8 +105,13 @@ final class SpaceRecovery {
         });
     }
 
+    private int runningVoters() {
+        int voters = world.scenario().voters();
+        return voters > 1 && world.server(voters) == null ? voters - 1 : voters;
+    }
+
     private boolean isOverdue() {
-        return world.now() - stepNanos > session.operation().units(STEP_UNITS_MAX);
+        return world.now() - stepNanos > session.operation().units(TimeBound.REMEDY.units());
     }
 
     private String excuse() {

@@ -4,14 +4,13 @@ import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.retry.EventCursor;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.StoreReply;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.server.oracle.EventOracle;
 
 /** A client's subscription to the application's events, which it renews whenever it ends. Not thread safe. */
 final class Subscriber {
-    /** How long after the last event it may still miss one, in progress units per node. */
-    private static final int SEEN_WITHIN_UNITS = 20;
 
     private static final int RENEWAL_PERCENT = 5;
 
@@ -100,7 +99,8 @@ final class Subscriber {
             cancel.run();
         } else if (!operation.isEnded()
                 && world.now() - restSinceNanos
-                        > operation.units(SEEN_WITHIN_UNITS * world.scenario().nodes())) {
+                        > operation.units(
+                                TimeBound.ELECTION.units() * world.scenario().nodes())) {
             world.report(
                     EventOracle.EVENTS,
                     "LAGGARD",

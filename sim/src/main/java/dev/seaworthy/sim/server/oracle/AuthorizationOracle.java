@@ -76,6 +76,7 @@ final class AuthorizationOracle {
                 call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
             }
             if (log.at(call.authenticatedIndex).store().auth().enabled() && privilege(call) != Privilege.NONE) {
+                sink.judges(Check.ACCESS_GRANTED_RIGHTLY, null, call.form());
                 logins.used(call);
             }
         } else if (isAboutAccess(call.rejection()) && !isJustified(call)) {
@@ -156,7 +157,8 @@ final class AuthorizationOracle {
         }
         if (!sink.judges(
                 Check.ACCESS_DENIED_RIGHTLY,
-                logins.areValid(call) ? null : "the credentials are invalid, or may have expired")) {
+                logins.areValid(call) ? null : "the credentials are invalid, or may have expired",
+                call.form())) {
             return true;
         }
         boolean mayLackKeys = needsKeys(call.request())

@@ -21,6 +21,12 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
  * @param <R> the value of a successful outcome
  */
 public final class CallRecord<R> {
+    /** After how much of its timeout a call may have reached its deadline on a fast clock. */
+    static final int TIMED_OUT_PERCENT = 90;
+
+    /** By how many entries a member may lag and still count as up to date. */
+    private static final int LAG_MAX = 8;
+
     /**
      * The origin of a call.
      *
@@ -38,14 +44,14 @@ public final class CallRecord<R> {
     final long arrivedNanos;
     /** A linearizable outcome reflects this index. */
     final long committedIndex;
-    /** How many entries its member had beyond that. */
-    final long uncommittedEntries;
     /** What the member had applied when the call arrived. */
     final long appliedIndex;
     /** What the member had applied when the call or its stream arrived. */
     final long authenticatedIndex;
     /** Whether the member was up to date when the call arrived. */
     final boolean atCurrentMember;
+
+    private final boolean isBehindBacklog;
 
     /** Whether the member led when the call arrived. */
     final boolean atLeader;
@@ -85,9 +91,6 @@ public final class CallRecord<R> {
     /** Whether a disk was full during the call. */
     boolean metFullDisk;
 
-    /** How many times the writes before it fill the forwarding window of its member. */
-    long windowsAhead;
-
     /** Whether its member has relayed a write while it was open. */
     boolean wasOpenDuringRelay;
 
@@ -112,15 +115,18 @@ public final class CallRecord<R> {
         credentials = stream == null ? call.credentials() : stream.credentials;
         arrivedNanos = cluster.now();
         committedIndex = cluster.committedIndex();
-        uncommittedEntries = cluster.lastIndex(node) - committedIndex;
         appliedIndex = cluster.appliedIndex(node);
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
         leader = cluster.leaderKnownTo(node);
         term = cluster.termKnownTo(node);
         atLeader = leader == node;
-        atServingMember = cluster.servingSinceNanos(node)
+        atServingMember = cluster.service().servingSinceNanos(node)
                 < arrivedNanos - cluster.scenario().progressUnitNanos();
-        atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= AvailabilityOracle.LAG_MAX;
+        isBehindBacklog = !cluster.service().isStrict()
+                && Math.max(committedIndex, cluster.lastIndex(node))
+                                - cluster.service().monitor().appliedIndex(node)
+                        > LAG_MAX;
+        atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= LAG_MAX;
     }
 
     /** The client has closed the call. */
@@ -133,6 +139,11 @@ public final class CallRecord<R> {
 
     Request<R> request() {
         return call.request();
+    }
+
+    /** The kind of its request, for the counts of cases. */
+    String form() {
+        return request().getClass().getSimpleName();
     }
 
     /** The outcome if the call has succeeded; otherwise null. */
@@ -169,13 +180,13 @@ public final class CallRecord<R> {
      */
     boolean hasTimedOut(ClusterFacts cluster) {
         return cluster.localNanosMax(node, cluster.now() - arrivedNanos)
-                >= timeoutNanos(cluster) / 100 * AvailabilityOracle.TIMED_OUT_PERCENT;
+                >= timeoutNanos(cluster) / 100 * TIMED_OUT_PERCENT;
     }
 
     /** Why its member need not have served it; null if it had to. */
     String excuse(ClusterFacts cluster) {
-        String excuse = cluster.excuse(node, arrivedNanos);
-        return excuse == null && !atCurrentMember ? "the member lags" : excuse;
+        String excuse = cluster.service().excuse(node, arrivedNanos);
+        return excuse == null && isBehindBacklog ? "the load exceeds tiny limits" : excuse;
     }
 
     /** Whether a member has had to serve for as long as this call has lasted. */
@@ -183,7 +194,7 @@ public final class CallRecord<R> {
         int id = (int) member.nodeId();
         return id <= cluster.scenario().nodes()
                 && cluster.member(id).equals(member)
-                && cluster.excuse(id, arrivedNanos) == null;
+                && cluster.service().excuse(id, arrivedNanos) == null;
     }
 
     /** Reports a violation by this call. {@code what} continues a sentence whose subject is the call. */

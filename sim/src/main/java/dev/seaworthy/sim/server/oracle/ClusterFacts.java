@@ -6,6 +6,7 @@ import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.service.ServiceModel;
 
 /** What the oracles of calls know about the cluster from the engine's ghost state. Times are virtual nanoseconds. */
 public interface ClusterFacts extends ViolationSink {
@@ -52,17 +53,8 @@ public interface ClusterFacts extends ViolationSink {
     /** Whether a machine, with its current disk, is in the newest committed configuration. */
     boolean isMember(int node);
 
-    /** Since when a healthy majority has followed one leader closely; {@link Long#MAX_VALUE} if none does. */
-    long servingSinceNanos();
-
-    /** The same, if this member has done so, too. */
-    long servingSinceNanos(int node);
-
-    /** Why a call that has arrived at this time need not succeed; null if it must. */
-    String excuse(int node, long arrivedNanos);
-
-    /** Within how long a call that ends now must have succeeded, besides its own work. */
-    long callNanos();
+    /** Which members must serve, and since when. */
+    ServiceModel service();
 
     /** When a log last had so many pending writes that it has refused more; negative if none ever had. */
     long logFullNanos();

@@ -7,6 +7,7 @@ import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,9 +18,6 @@ import java.util.List;
 final class LeakOracle {
     /** A batch of renewals and the one that it has given up on, a member's record, and a token. */
     private static final int OWN_REQUESTS_MAX = 4;
-
-    /** For how many progress units, beyond its timeout, a serving member may have more requests of its own. */
-    private static final int BUSY_UNITS_MAX = 10;
 
     private final ClusterFacts cluster;
     private final int node;
@@ -79,9 +77,8 @@ final class LeakOracle {
                         && responding.isEmpty()
                         && (usage.responseBytes() + usage.admittedBytes() > 0
                                 || usage.backups() > 0 && !cluster.spec().hasDurableApplication())
-                || cluster.now() - Math.max(busyNanos, cluster.servingSinceNanos(node))
-                        > limits.calls().timeoutNanos()
-                                + BUSY_UNITS_MAX * cluster.scenario().progressUnitNanos();
+                || cluster.now() - Math.max(busyNanos, cluster.service().servingSinceNanos(node))
+                        > limits.calls().timeoutNanos() + TimeBound.BACKGROUND.nanos(cluster.scenario());
         if (leaks) {
             cluster.report(
                     "Idle",

@@ -8,14 +8,15 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.LockRequest.QueueEntry;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 
 /**
@@ -23,8 +24,6 @@ import java.util.TreeSet;
  * has not resigned, and while a majority serves it wakes the call whose turn has come. Not thread safe.
  */
 final class LockHandoverOracle {
-    /** How long a serving majority may take to wake a call, in progress units. */
-    private static final int WAKE_UP_UNITS = 2;
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
@@ -32,8 +31,8 @@ final class LockHandoverOracle {
     private final List<QueueEntry> held = new ArrayList<>();
     /** The create revisions of the entries that clients have asked to resign. */
     private final TreeSet<Long> resigned = new TreeSet<>();
-    /** The calls that wait for a queue to change, and since when each could have been answered; -1 if it cannot. */
-    private final Map<CallRecord<?>, Long> waiting = new LinkedHashMap<>();
+    /** The calls that wait for a queue to change. */
+    private final List<CallRecord<?>> waiting = new ArrayList<>();
 
     LockHandoverOracle(ClusterFacts cluster, CommittedLog log) {
         this.cluster = cluster;
@@ -44,7 +43,7 @@ final class LockHandoverOracle {
         if (call.request() instanceof LockRequest.Resign resign) {
             resigned.add(resign.entry().createRevision());
         } else if (call.request() instanceof LockRequest.Acquire || call.request() instanceof LockRequest.AwaitLeader) {
-            waiting.put(call, -1L);
+            waiting.add(call);
         }
     }
 
@@ -118,37 +117,39 @@ final class LockHandoverOracle {
 
     /** Called periodically. */
     void checkWakeUps() {
-        waiting.replaceAll((call, sinceNanos) -> !isDue(call) ? -1 : sinceNanos < 0 ? cluster.now() : sinceNanos);
-        waiting.forEach((call, sinceNanos) -> {
-            if (sinceNanos >= 0
-                    && cluster.now() - sinceNanos
-                            > WAKE_UP_UNITS * cluster.scenario().progressUnitNanos()) {
-                call.report(cluster, LockOracle.LOCK_QUEUE, "NOT_WOKEN", "still waits, although its turn has come");
+        for (CallRecord<?> call : waiting) {
+            // A read from before the member served may have to time out first.
+            long sinceNanos = Math.max(call.arrivedNanos, cluster.now() - TimeBound.REACTION.nanos(cluster.scenario()));
+            String excuse = cluster.service().excuse(call.node, sinceNanos);
+            if (!call.cancelled && isDue(call)) {
+                cluster.service()
+                        .obligations()
+                        .pending(
+                                Obligation.LOCK,
+                                call,
+                                excuse,
+                                0,
+                                call.describe(),
+                                " at ",
+                                Sentence.node(call.node),
+                                " is not woken in its turn");
+            } else {
+                cluster.judges(Check.LOCK_HANDED_OVER, excuse);
             }
-        });
+        }
     }
 
     private boolean isDue(CallRecord<?> call) {
-        // A read from before the member served may have to time out first.
-        String excuse = cluster.excuse(
-                call.node,
-                Math.max(
-                        call.arrivedNanos,
-                        cluster.now() - 2 * cluster.scenario().progressUnitNanos()));
-        if (call.cancelled) {
-            return false;
-        } else if (call.request() instanceof LockRequest.Acquire acquire) {
+        if (call.request() instanceof LockRequest.Acquire acquire) {
             KeyValue head = LockOracle.head(log.latest(), acquire.name());
-            return cluster.judges(Check.LOCK_HANDED_OVER, excuse)
-                    && head != null
-                    && Arrays.equals(head.value(), acquire.value());
+            return head != null && Arrays.equals(head.value(), acquire.value());
         }
         LockRequest.AwaitLeader await = (LockRequest.AwaitLeader) call.request();
         KeyValue head = LockOracle.head(log.latest(), await.name());
-        return excuse == null && head != null && head.modRevision() != await.seenRevision();
+        return head != null && head.modRevision() != await.seenRevision();
     }
 
     void processEnded(int node) {
-        waiting.keySet().removeIf(call -> call.node == node);
+        waiting.removeIf(call -> call.node == node);
     }
 }

@@ -13,6 +13,7 @@ import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,13 +35,9 @@ final class LockOracle {
     static final String PREFIX = "lock/";
 
     static final KeyRange QUEUES = KeyRange.prefix(PREFIX.getBytes(US_ASCII));
-    /** How long a serving majority may take to remove an abandoned entry, in progress units and in pauses. */
-    private static final int REMOVAL_UNITS = 2;
 
+    /** The interval of the task that removes abandoned entries, in pauses. */
     private static final int REMOVAL_PAUSES = 4;
-
-    /** How long it may take to join a queue, in progress units. */
-    private static final int JOIN_UNITS = 2;
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
@@ -179,9 +176,9 @@ final class LockOracle {
      */
     private boolean hasJoined(CallRecord<?> call) {
         long timeoutNanos = cluster.spec().limits().calls().timeoutNanos();
-        long joinNanos = JOIN_UNITS * cluster.scenario().progressUnitNanos();
+        long joinNanos = TimeBound.REACTION.nanos(cluster.scenario());
         return call.atCurrentMember
-                && cluster.servingSinceNanos(call.node) <= call.arrivedNanos
+                && cluster.service().servingSinceNanos(call.node) <= call.arrivedNanos
                 && timeoutNanos > 2 * joinNanos
                 && cluster.now() > call.arrivedNanos + joinNanos;
     }
@@ -194,15 +191,16 @@ final class LockOracle {
 
     private boolean isOverdue(Abandoned owner, KeyValue pair) {
         ByteBuffer value = ByteBuffer.wrap(pair.value());
-        long removalNanos = REMOVAL_UNITS * cluster.scenario().progressUnitNanos()
+        long removalNanos = TimeBound.REACTION.nanos(cluster.scenario())
                 + REMOVAL_PAUSES * cluster.spec().limits().calls().pauseNanos();
-        if (cluster.servingSinceNanos(owner.call().node) > owner.sinceNanos()) {
+        if (cluster.service().servingSinceNanos(owner.call().node) > owner.sinceNanos()) {
             // An attempt from before its member served may have to time out first.
             removalNanos += cluster.spec().limits().calls().timeoutNanos();
         }
         int node = owner.call().node;
         return owner.call().rejection() != null
-                || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.servingSinceNanos(node))
+                || cluster.now() - removalNanos
+                                > Math.max(owner.sinceNanos(), cluster.service().servingSinceNanos(node))
                         && cluster.now() - removalNanos > limitedNanos.getOrDefault(ByteBuffer.wrap(pair.key()), 0L)
                         && (!joining.containsKey(value)
                                 || cluster.restoredNanos(node) < owner.call().arrivedNanos

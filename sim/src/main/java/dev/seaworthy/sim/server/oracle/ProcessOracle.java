@@ -5,7 +5,6 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
-import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
@@ -70,8 +69,6 @@ public final class ProcessOracle {
     /** A call is submitted to the core. */
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
-        call.metLimit = !(call.request() instanceof KvRequest.Read) && oracles.mayBlockForwarding(open);
-        call.windowsAhead = oracles.windowsAhead(call, open, arrived);
         arrived.add(call);
         noteLimits();
         if (!call.call.relayed()) {
@@ -98,7 +95,7 @@ public final class ProcessOracle {
 
     /** A write that it has relayed at this time has an outcome. */
     public void relayEnded(long sentNanos) {
-        boolean wasHeld = cluster.excuse(node, sentNanos) != null;
+        boolean wasHeld = cluster.service().excuse(node, sentNanos) != null;
         for (CallRecord<?> call : open) {
             call.wasOpenDuringRelay = true;
             if (wasHeld && call.arrivedNanos <= sentNanos) {
@@ -127,7 +124,7 @@ public final class ProcessOracle {
             long waitMaxNanos = cluster.scenario().limits().electionTimeoutMaxNanos();
             call.metLimit |= outcome.cause() == Cause.TOO_MANY_REQUESTS
                     && (databaseQueries > 0 || call.arrivedNanos <= abandonedQueryUntilNanos)
-                    && (cluster.now() - call.arrivedNanos > waitMaxNanos
+                    && (cluster.localNanosMax(node, cluster.now() - call.arrivedNanos) > waitMaxNanos
                             || !cluster.spec().hasAmpleCapacity());
             if (call.cancelled || outcome.cause() == Cause.TIMED_OUT) {
                 abandonedQueryUntilNanos = cluster.now() + waitMaxNanos;

@@ -12,10 +12,9 @@ import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.oracle.HeldLeaseOracle;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
-import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The entry point to the oracles of a served run. Not thread safe. */
 public final class ServerOracles {
@@ -215,10 +214,10 @@ public final class ServerOracles {
     public void checkProgress() {
         locks.checkQueues();
         handovers.checkWakeUps();
-        records.checkProgress();
-        timers.checkProgress();
+        records.checkProgress(relayLimitNanos);
+        timers.checkProgress(log.latest().clusterNanos());
         versions.checkProgress();
-        leases.checkExpiry(cluster.now(), cluster.servingSinceNanos());
+        leases.checkExpiry(cluster.now(), cluster.service().servingSinceNanos());
     }
 
     /** A client begins a write that it must not execute twice. */
@@ -247,14 +246,6 @@ public final class ServerOracles {
         shutdowns.opened(call);
     }
 
-    boolean mayBlockForwarding(List<CallRecord<?>> open) {
-        return availability.mayBlockForwarding(open);
-    }
-
-    long windowsAhead(CallRecord<?> call, List<CallRecord<?>> open, List<CallRecord<?>> arrived) {
-        return availability.windowsAhead(call, Stream.concat(open.stream(), arrived.stream()));
-    }
-
     /** A call that a member relays meets the limits of the leader, too. */
     void shareLimits(CallRecord<?> ended) {
         // The leader's clock may have jumped past the deadline of a call in a queue.
@@ -262,7 +253,6 @@ public final class ServerOracles {
         if (ended.call.relayed() && ended.outcome.cause() != null && (ended.metLimit || expiredInQueue)) {
             relayLimitNanos = cluster.now();
             locks.relayMetLimit(ended);
-            records.relayMetLimit(ended);
         }
         ended.metLimit |= relayLimitNanos >= ended.arrivedNanos && !ended.onlyReads();
     }
@@ -282,6 +272,9 @@ public final class ServerOracles {
         members.ended(call);
         records.ended(call);
         causes.ended(call);
+        if (call.rejection() != null) {
+            cluster.judges(Check.REJECTION_IS_TRUE, null, call.rejection().name());
+        }
         fields.ended(call);
         availability.ended(call);
         unknown.ended(call);

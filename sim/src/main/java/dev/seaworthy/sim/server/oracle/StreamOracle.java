@@ -8,14 +8,13 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.List;
 import java.util.TreeMap;
 
 /** Judges what one member sends on one watch stream, whether or not it reaches the client. Not thread safe. */
 public final class StreamOracle {
-    /** How long a serving member may take to answer a progress request, in progress units. */
-    private static final int PROGRESS_UNITS = 2;
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
@@ -51,9 +50,8 @@ public final class StreamOracle {
     public void onCommand(WatchCommand command, long delayNanos) {
         creating = command instanceof WatchCommand.Create create ? create : null;
         creatingIndex = cluster.appliedIndex(node);
-        if (progressDueNanos >= cluster.servingSinceNanos(node)
-                && cluster.now() - delayNanos - progressDueNanos
-                        > PROGRESS_UNITS * cluster.scenario().progressUnitNanos()) {
+        if (progressDueNanos >= cluster.service().servingSinceNanos(node)
+                && cluster.now() - delayNanos - progressDueNanos > TimeBound.REACTION.nanos(cluster.scenario())) {
             report("NO_PROGRESS", "has not answered a progress request");
         }
         long next = log.at(creatingIndex).store().revision() + 1;

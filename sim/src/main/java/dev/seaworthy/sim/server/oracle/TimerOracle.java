@@ -1,21 +1,18 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that the application's timers fire once, in order, never early, and eventually. Not thread safe. */
+/** Checks that the application's timers fire once, in order, never early, and soon. Not thread safe. */
 public final class TimerOracle {
     private static final String TIMERS = "Timers";
 
-    /** How late a timer may be while a majority serves, in progress units, beyond twice the longest delay. */
-    private static final int LATE_UNITS_MAX = 20;
-
-    /** The deadline is in cluster time, the other in virtual time. */
-    private record Timer(long deadlineNanos, long scheduledNanos) {}
-
     private final ClusterFacts cluster;
-    private final Map<String, Timer> pending = new TreeMap<>();
+
+    /** The deadlines, in cluster time. */
+    private final Map<String, Long> pending = new TreeMap<>();
 
     TimerOracle(ClusterFacts cluster) {
         this.cluster = cluster;
@@ -23,7 +20,7 @@ public final class TimerOracle {
 
     /** A command has scheduled a timer for this cluster time. */
     public void scheduled(String id, long deadlineNanos) {
-        pending.put(id, new Timer(deadlineNanos, cluster.now()));
+        pending.put(id, deadlineNanos);
     }
 
     /** A command has cancelled a timer, which need not exist. */
@@ -33,12 +30,12 @@ public final class TimerOracle {
 
     /** An entry with this cluster time has fired a timer. */
     public void fired(String id, long timeNanos) {
-        Timer timer = pending.remove(id);
+        Long timer = pending.remove(id);
         if (timer == null) {
             report("NOT_PENDING", id, "fires, although it has fired or was cancelled");
-        } else if (timeNanos < timer.deadlineNanos()) {
-            report("EARLY", id, "fires " + (timer.deadlineNanos() - timeNanos) + " ns early");
-        } else if (pending.values().stream().anyMatch(it -> it.deadlineNanos() < timer.deadlineNanos())) {
+        } else if (timeNanos < timer) {
+            report("EARLY", id, "fires " + (timer - timeNanos) + " ns early");
+        } else if (pending.values().stream().anyMatch(it -> it < timer)) {
             report("OUT_OF_ORDER", id, "fires before one with an earlier deadline");
         }
     }
@@ -48,16 +45,25 @@ public final class TimerOracle {
         return pending.isEmpty();
     }
 
-    void checkProgress() {
-        pending.forEach((id, timer) -> {
-            long withinNanos = 2 * cluster.spec().application().delayNanosMax()
-                    + LATE_UNITS_MAX * cluster.scenario().progressUnitNanos();
-            if (cluster.judges(
-                            Check.TIMER_FIRES,
-                            cluster.servingSinceNanos() == Long.MAX_VALUE ? "no majority serves" : null)
-                    && cluster.now() - Math.max(timer.scheduledNanos(), cluster.servingSinceNanos()) > withinNanos) {
-                report("OVERDUE", id, "does not fire while a majority serves");
-            }
+    /** Cluster time stands still without a leader, so the next timer gets the rest of its delay after each entry. */
+    void checkProgress(long clusterNanos) {
+        String excuse = cluster.service().servingSinceNanos() == Long.MAX_VALUE ? "no majority serves" : null;
+        pending.entrySet().stream().min(Map.Entry.comparingByValue()).ifPresent(next -> {
+            long leftNanos = Math.max(0, next.getValue() - clusterNanos);
+            cluster.service()
+                    .obligations()
+                    .pending(
+                            Obligation.TIMER,
+                            List.of(
+                                    next.getKey(),
+                                    leftNanos,
+                                    cluster.logFullNanos(),
+                                    cluster.service().servingSinceNanos()),
+                            excuse,
+                            2 * leftNanos,
+                            "the timer ",
+                            next.getKey(),
+                            " does not fire");
         });
     }
 

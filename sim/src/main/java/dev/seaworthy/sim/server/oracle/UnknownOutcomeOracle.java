@@ -5,8 +5,8 @@ import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Outcome;
-import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 
 /**
  * Checks that a call ends with an unknown outcome only when its time is over, it is cancelled, or it meets a limit.
@@ -27,7 +27,7 @@ final class UnknownOutcomeOracle {
                 && !(call.cancelled || call.metLimit || call.hasTimedOut(cluster) || failsToLeaveQueue(call))) {
             call.report(
                     cluster,
-                    ServiceBounds.AVAILABILITY,
+                    Obligation.AVAILABILITY,
                     "UNKNOWN_WITHOUT_FAULT",
                     "has an unknown outcome that no fault or timeout explains: ",
                     call.outcome.cause());

@@ -6,6 +6,8 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
+import dev.seaworthy.sim.service.ServiceModel;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,9 +17,6 @@ import java.util.TreeMap;
  */
 public final class VersionOracle {
     private static final String VERSIONS = "Versions";
-
-    /** How long an upgrade may take while a majority serves, in progress units. */
-    private static final int UPGRADE_UNITS_MAX = 20;
 
     private final ClusterFacts cluster;
 
@@ -86,14 +85,13 @@ public final class VersionOracle {
     }
 
     void checkProgress() {
-        long withinNanos = UPGRADE_UNITS_MAX * cluster.scenario().progressUnitNanos();
-        if (isUpgradeDue()
-                && cluster.configuration().members().stream()
-                        .map(it -> (int) it.nodeId())
-                        // An older release of the engine announces no version.
-                        .allMatch(node -> cluster.runsNewestRelease(node)
-                                && cluster.now() - cluster.servingSinceNanos(node) > withinNanos)) {
-            cluster.report(VERSIONS, "NO_UPGRADE", "a serving majority stays at version " + version());
+        if (isUpgradeDue()) {
+            ServiceModel service = cluster.service();
+            // An older release of the engine announces no version.
+            String excuse =
+                    service.allServe(cluster.now()) && service.allRunNewestRelease() ? null : "a member has a fault";
+            service.obligations()
+                    .pending(Obligation.UPGRADE, version(), excuse, 0, "the cluster stays at version ", version());
         }
     }
 

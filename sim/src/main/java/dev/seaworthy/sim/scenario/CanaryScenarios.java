@@ -1,0 +1,159 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RecordDraft;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Draws the runs in which availability is judged strictly: the queues and windows of production, fast disks and links,
+ * and clients that make every kind of request while a minority stays broken. Consecutive seeds go through all pairs of
+ * lasting faults, as do all multiples of five. Only snapshots are more frequent than in production. Not thread safe.
+ */
+public final class CanaryScenarios {
+    /** The lasting faults that a healthy majority must tolerate. */
+    public static final List<FaultKind> KINDS = List.of(
+            FaultKind.BANDWIDTH,
+            FaultKind.CRASH,
+            FaultKind.FILE_SHORTAGE,
+            FaultKind.FULL_DISK,
+            FaultKind.LOSS,
+            FaultKind.PARTITION,
+            FaultKind.PAUSE,
+            FaultKind.SLOW_DATABASE,
+            FaultKind.SLOW_DISK,
+            FaultKind.STALL_DATABASE,
+            FaultKind.STALL_DISK,
+            FaultKind.WIPE);
+
+    /** Long enough for the faults to begin, for an election, and for calls after it. */
+    private static final int TIMEOUTS = 34;
+
+    private static final int OPERATIONS = 55;
+
+    /** With a shorter election timeout, a run would spend most of its heartbeats on waiting for leases to end. */
+    private static final long TIMEOUT_NANOS = 500_000_000;
+
+    private final long seed;
+    private final Dice dice;
+    private final Hazards hazards;
+    private final List<FaultKind> kinds;
+    private final Limits limits;
+    private final FaultPlan plan;
+
+    CanaryScenarios(long seed, Portfolio portfolio) {
+        this.seed = seed;
+        dice = new Dice(new KeyedRandom(seed), Dice.Part.LASTING_FAULTS);
+        hazards = portfolio.hazards();
+        // A row and a column of the table of pairs. Its other half gives the single faults, with three voters.
+        int row = Math.floorMod(seed, KINDS.size());
+        int column = Math.floorMod(seed, KINDS.size() + 1);
+        kinds = column <= row
+                ? List.of(KINDS.get(row), KINDS.get(column))
+                : List.of(KINDS.get(dice.chance(50) ? row : column - 1));
+        int voters = portfolio.nodes() == 0 ? 2 * kinds.size() + 1 : portfolio.nodes();
+        int spares = portfolio.nodes() == 0 && voters == 3 && dice.chance(50) ? 1 : 0;
+        limits = Limits.DEFAULT
+                .withTimeoutsNanos(TIMEOUT_NANOS / 5, TIMEOUT_NANOS / 2, TIMEOUT_NANOS)
+                .withTrailingEntries(dice.logUniform(3, 60))
+                .withCommitDelayNanos(1_000_000);
+        plan = new FaultPlan(voters + spares, voters, limits, TIMEOUTS * TIMEOUT_NANOS, hazards);
+        addFaults();
+    }
+
+    private void addFaults() {
+        int first = dice.between(0, plan.voters() - 1);
+        long atNanos = dice.between(TIMEOUT_NANOS, 8 * TIMEOUT_NANOS);
+        if (dice.chance(40)) {
+            // The majority then needs a member that has yet to catch up.
+            plan.at(
+                    1 + atNanos / 4,
+                    dice.oneOf(FaultKind.KILL, FaultKind.PAUSE),
+                    null,
+                    node(first - 1),
+                    atNanos * dice.between(60, 90) / 100);
+        }
+        int offset = dice.between(0, 1);
+        for (int i = 0; i < Math.min(kinds.size(), (plan.voters() - 1) / 2); i++) {
+            FaultKind kind = kinds.get((i + offset) % kinds.size());
+            PartitionShape shape = kind == FaultKind.PARTITION
+                    ? dice.oneOf(PartitionShape.MUTE, PartitionShape.DEAF, PartitionShape.ISOLATE_FROM_PEERS)
+                    : null;
+            if (i == 0 && dice.chance(40)) {
+                plan.on(new Trigger(TriggerEvent.BECAME_LEADER, 0, 1, atNanos), kind, shape, plan.healNanos());
+            } else {
+                plan.at(i == 0 ? atNanos : dice.between(1, atNanos), kind, shape, node(first + i), plan.healNanos());
+            }
+        }
+        if (dice.chance(30)) {
+            plan.addAction(
+                    dice.between(atNanos, plan.healNanos()),
+                    ActionKind.TRANSFER,
+                    Manner.HASTY,
+                    dice.chance(50) ? node(first) : 0,
+                    1);
+        }
+    }
+
+    private int node(int position) {
+        return Math.floorMod(position, plan.voters()) + 1;
+    }
+
+    Scenario plain() {
+        List<MachineSpec> machines = new SettingsGenerator(new KeyedRandom(seed), Profile.CANARY, hazards, Set.of())
+                .machines(plan.nodes()).stream()
+                        .map(it -> new MachineSpec(
+                                it.offsetNanos(), it.driftPpm(), it.electionPriority(), Capabilities.ALL))
+                        .toList();
+        return new Scenario(
+                Scenario.FORMAT,
+                seed,
+                Profile.CANARY.word() + ": "
+                        + kinds.stream()
+                                .map(Hazards::word)
+                                .collect(Collectors.joining(", "))
+                                .replace('-', ' '),
+                plan.nodes(),
+                plan.voters(),
+                limits,
+                new ReplicaSpec(dice.logUniform(10, 60), ReplicaSpec.PLAIN.logCacheBytesMax(), ReplicaSpec.NO_LEASES)
+                        .withDigestNanos(dice.chance(15) ? TIMEOUT_NANOS : null),
+                new NetworkSpec(50_000, dice.logUniform(20_000, 200_000), 0, 0, 0, 0, true, null, 1L << 20),
+                new DiskSpec(100_000, dice.logUniform(50_000, 500_000), 300_000, 5_000_000, 1L << 20, null, true),
+                machines,
+                SessionLimits.DEFAULT,
+                new WorkloadSpec(
+                        3,
+                        OPERATIONS,
+                        dice.between(1, 4),
+                        400_000,
+                        500_000,
+                        0,
+                        plan.healNanos() / OPERATIONS * 9 / 10,
+                        4 * TIMEOUT_NANOS,
+                        8 * TIMEOUT_NANOS),
+                plan.actions(),
+                plan.faults(),
+                plan.healNanos());
+    }
+
+    Scenario served() {
+        Scenario plain = plain();
+        ServerSpec server = new ServerSpecGenerator(dice, TIMEOUT_NANOS)
+                .drawForCanaries(plan.nodes(), kinds.size() == 1 && hazards.allows(Hazards.Circumstance.MEMBERSHIP));
+        if (kinds.contains(FaultKind.STALL_DATABASE) || kinds.contains(FaultKind.SLOW_DATABASE)) {
+            server = new RecordDraft<>(server).set("application.durable", true).build();
+        }
+        if (kinds.size() == 1) {
+            Runbooks.addRepair(dice, plan, plain);
+        }
+        Coincidences.aimAtCalls(dice, plan, /* withFaults= */ false);
+        WorkloadSpec workload =
+                plain.workload().with(150_000, dice.between(0, 1), dice.chance(60) ? 200_000 : null, 150_000);
+        return plain.served(workload, server, limits.entryBytesMax(), plain.profile(), plan);
+    }
+}

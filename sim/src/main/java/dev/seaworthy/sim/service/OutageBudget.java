@@ -1,0 +1,109 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
+import dev.seaworthy.sim.oracle.ghost.TimeBound;
+import dev.seaworthy.sim.scenario.FailureSignature;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.world.World;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Limits the outages that one group causes itself, while no fault begins or ends and the operator does nothing. */
+final class OutageBudget {
+    /**
+     * Enough for a faulty leader, a successor that turns out to be faulty too, and two transfers for priority or
+     * balance.
+     */
+    private static final int OUTAGES_MAX = 4;
+
+    /** A leader can know that a member with one of these would not take over. */
+    private static final Set<FaultKind> EVIDENT =
+            EnumSet.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.PAUSE, FaultKind.FULL_DISK, FaultKind.STALL_DATABASE);
+
+    private final World world;
+    private final ServiceModel service;
+    private final ReplicaSet replicas;
+    private final List<String> outages = new ArrayList<>();
+    private long renewedNanos;
+    private long disturbances;
+
+    OutageBudget(World world, ServiceModel service) {
+        this.world = world;
+        this.service = service;
+        replicas = service.replicas();
+    }
+
+    void renew() {
+        outages.clear();
+        renewedNanos = world.now();
+        disturbances = world.disturbances().count();
+    }
+
+    private long undisturbedNanos() {
+        if (disturbances != world.disturbances().count()) {
+            renew();
+        }
+        return world.now() - renewedNanos;
+    }
+
+    /** The group has interrupted a member that had to serve. */
+    void charge(String outage) {
+        if (undisturbedNanos() > 0 && outages.add(outage) && outages.size() > OUTAGES_MAX) {
+            report(
+                    Obligation.AVAILABILITY,
+                    "OUTAGE_BUDGET",
+                    "without a new fault, the service was interrupted by ",
+                    String.join(", ", outages));
+        }
+    }
+
+    /** A transfer has blocked writes until its timeout. */
+    void onFutileTransfer(int leader, int target) {
+        if (undisturbedNanos() > TimeBound.BACKGROUND.nanos(world.scenario())
+                && service.isHealthy(leader)
+                && service.allRunNewestRelease()
+                && world.faults().suffers(target, EVIDENT::contains)) {
+            report(
+                    Obligation.AVAILABILITY,
+                    "FUTILE_TRANSFER",
+                    Sentence.node(leader),
+                    " has blocked writes to hand over to ",
+                    Sentence.node(target),
+                    ", which has long been broken");
+        }
+    }
+
+    /** A leader that was elected at this time steps down because of its disk. */
+    void onSteppedDownForItsDisk(int node, long electedNanos) {
+        if (world.disturbances().calmNanos() >= world.now() - Math.max(0, electedNanos - world.timeoutNanos())) {
+            report(
+                    Obligation.COMMIT.property,
+                    "NEEDLESS_STEP_DOWN",
+                    Sentence.node(node),
+                    " steps down because its disk is slow, although all disks are equally slow and no fault is active");
+        }
+    }
+
+    /** A follower ends the term of a leader that was elected at this time, because it finds that slow. */
+    void onSlowLeaderReplaced(int follower, int leader, long electedNanos) {
+        // A leader may still be applying the entries that it missed before its election.
+        long sinceNanos = electedNanos - TimeBound.ELECTION.nanos(world.scenario());
+        if (world.disturbances().healthyNanos(leader) >= world.now() - Math.max(0, sinceNanos)
+                && !world.network().hasStalled(sinceNanos)) {
+            report(
+                    Obligation.AVAILABILITY,
+                    "HEALTHY_LEADER_REPLACED",
+                    Sentence.node(follower),
+                    " replaces ",
+                    Sentence.node(leader),
+                    " for being slow, although that has had no fault");
+        }
+    }
+
+    private void report(String property, String code, Object... story) {
+        replicas.report(new FailureSignature(property, code), story);
+    }
+}
