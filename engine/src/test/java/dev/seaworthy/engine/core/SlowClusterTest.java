@@ -4,6 +4,7 @@ import static dev.seaworthy.engine.core.CoreHarness.LIMITS;
 import static dev.seaworthy.engine.core.CoreHarness.member;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -281,6 +282,19 @@ class SlowClusterTest {
         follower.read();
         passWithLeader(follower, MAX);
         assertEquals(4, failedReads(follower).size(), "the timeout has returned to its usual length");
+    }
+
+    @Test
+    void followerNeedsItsTimersUntilItsReadHasEnded() {
+        CoreHarness follower = CoreHarness.started(1, 3);
+        follower.receive(append(1, 1));
+        follower.persistAll();
+        follower.read();
+        follower.flush();
+
+        assertFalse(follower.core.isIdle(member -> true, 0));
+        passWithLeader(follower, MAX);
+        assertTrue(follower.core.isIdle(member -> true, 0));
     }
 
     private static List<Effect.ReadFailed> failedReads(CoreHarness node) {

@@ -247,7 +247,9 @@ public final class DurableNode {
         StateDisk.State left = disk.state();
         if (!disk.installSteps().isEmpty()) {
             host.trace("stops while it installs a checkpoint");
-            left = draws.oneOf(disk.installSteps());
+            // Most steps only sync a file. The last three surround the renames.
+            List<StateDisk.State> steps = disk.installSteps();
+            left = draws.oneOf(draws.percent(70) ? steps.subList(Math.max(0, steps.size() - 3), steps.size()) : steps);
         } else if (beforeCommit != null && interruption == Interruption.DURING_COMMIT) {
             host.trace("stops while it commits a batch");
             left = left.withLive(beforeCommit.partWayTo(left.live(), draws.below(100)));

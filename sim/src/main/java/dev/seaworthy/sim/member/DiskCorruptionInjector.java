@@ -9,7 +9,9 @@ import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.HardStateRecord;
@@ -37,6 +39,8 @@ final class DiskCorruptionInjector {
     private static final int COUNT = 7;
     private static final int LAYER = 10;
     private static final int FILE_PERCENT = 60;
+    private static final int INTERRUPTED_START_PERCENT = 30;
+    private static final int WRITES_OF_START_MAX = 6;
     private static final int TABLES_UNTIL_COMPACTION_MAX = 4;
 
     /**
@@ -160,6 +164,23 @@ final class DiskCorruptionInjector {
     /** Whether there is damage that no process has seen yet. */
     boolean isUnjudged() {
         return !losses.isEmpty() || doubtful;
+    }
+
+    /** The power may fail during a start that finds a loss. The next one may find none, but must still recover. */
+    void interruptStart(int incarnation) {
+        DrawSequence draws = world.draws(RandomStream.CRASH, -node.id(), incarnation);
+        if (losses.isEmpty()
+                || disk().files().hasDamagedBlock()
+                || world.faults().suffers(node.id(), FaultKind::liesInWait)
+                || !draws.percent(INTERRUPTED_START_PERCENT)) {
+            return;
+        }
+        disk().failAfter(draws.below(WRITES_OF_START_MAX));
+        String unused = storage().refusal();
+        world.machine(node.id()).failPower(incarnation);
+        mustRecover = true;
+        doubtful = true;
+        losses.clear();
     }
 
     /** Checks the verdict of a process that starts. */

@@ -174,6 +174,7 @@ final class SimNode implements Node {
         files.takeCopies();
         Restored restored;
         try {
+            damage.interruptStart(incarnation);
             restored = storage.open();
             damage.checkVerdict(storage.verdict(), restored);
             process = new NodeProcess(this, cluster, incarnation);

@@ -89,6 +89,10 @@ public final class CanaryScenarios {
                 plan.at(i == 0 ? atNanos : dice.between(1, atNanos), kind, shape, node(first + i), plan.healNanos());
             }
         }
+        if (dice.chance(40)) {
+            // All must continue from what the degraded cluster has stored.
+            plan.at(plan.healNanos() - 1, FaultKind.KILL, null, 0, 1);
+        }
         if (dice.chance(30)) {
             plan.addAction(
                     dice.between(atNanos, plan.healNanos()),

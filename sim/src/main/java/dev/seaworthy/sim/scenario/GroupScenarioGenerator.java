@@ -291,18 +291,24 @@ public final class GroupScenarioGenerator {
     private void degrade(long fromNanos, boolean durable) {
         long forNanos = DEGRADED_TIMEOUTS * timeoutNanos;
         long groupId = durable ? 1 : anyGroup();
+        // Any other host also has a halted replica, or has just started.
+        int host = details.percent(durable ? 80 : 50) ? HostStep.LEADER : 1 + details.below(founders);
         steps.add(new Planned(
                 fromNanos,
                 durable
                         ? draws.oneOf(List.of(FaultKind.STALL_DATABASE, FaultKind.SLOW_DATABASE))
                         : draws.oneOf(HostHazards.LASTING),
-                HostStep.LEADER,
+                host,
                 groupId,
                 forNanos,
                 0));
         add(fromNanos - 1, draws.percent(50) ? Kind.REMOVE_HOST : Kind.CALLS, groupId, HostStep.LEADER);
-        if (details.percent(30)) {
-            add(fromNanos - timeoutNanos, Kind.THROWING_MACHINE, anyGroup());
+        if (host != HostStep.LEADER) {
+            add(
+                    fromNanos - timeoutNanos,
+                    details.oneOf(List.of(Kind.THROWING_MACHINE, Kind.THROWING_MACHINE, FaultKind.KILL)),
+                    anyGroup(),
+                    host);
         }
         for (Kind kind : List.of(Kind.INSPECT, Kind.INVALID_CALL, Kind.TRANSFER, Kind.SNAPSHOT, Kind.MOVE, Kind.MOVE)) {
             add(
@@ -331,6 +337,10 @@ public final class GroupScenarioGenerator {
                 interrupt(step);
             } else if (step.kind() == FaultKind.LOSE_SUFFIX) {
                 add(atNanos + step.forNanos() / 8, Kind.CREATE, groups + anyGroup());
+                if (details.percent(50)) {
+                    // Before the host has created its lost replicas again.
+                    steps.add(new Planned(atNanos + step.forNanos() + 1, FaultKind.KILL, fragileHost, 1, 1, 0));
+                }
             } else if (step.forNanos() > timeoutNanos && draws.percent(isOutage(step) ? 100 : 30)) {
                 changeCatalogDuring(step);
             }

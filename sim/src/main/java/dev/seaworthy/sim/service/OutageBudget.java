@@ -62,7 +62,7 @@ final class OutageBudget {
 
     /** A transfer has blocked writes until its timeout. */
     void onFutileTransfer(int leader, int target) {
-        if (undisturbedNanos() > TimeBound.BACKGROUND.nanos(world.scenario())
+        if (undisturbedNanos() > TimeBound.DETECTION.nanos(world.scenario())
                 && service.isHealthy(leader)
                 && service.allRunNewestRelease()
                 && world.faults().suffers(target, EVIDENT::contains)) {

@@ -106,16 +106,12 @@ final class ProgressMonitor {
     }
 
     private void awaitStep(Obligation obligation, int node, long position, long ownNanos) {
+        long faults = world.disturbances().count(node) + world.disturbances().count(service.leader());
         long noiseNanos = world.scenario().network().hasNoNoise() ? 0 : TimeBound.BACKGROUND.nanos(world.scenario());
         service.obligations()
                 .pending(
                         obligation,
-                        List.of(
-                                node,
-                                position,
-                                seen.appliedIndex(node),
-                                seen.electedNanos(),
-                                service.disturbances(node)),
+                        List.of(node, position, seen.appliedIndex(node), seen.electedNanos(), faults),
                         null,
                         ownNanos + noiseNanos,
                         Sentence.node(node),

@@ -20,7 +20,7 @@ public enum Obligation {
     /** The turn of a waiter has come, until it is answered. */
     LOCK(TimeBound.REACTION, Check.LOCK_HANDED_OVER, "LockQueue", "NOT_WOKEN"),
     /** A timer is due, until it fires. */
-    TIMER(TimeBound.RETRIES, Check.TIMER_FIRES, "Timers", "OVERDUE"),
+    TIMER(TimeBound.REACTION, Check.TIMER_FIRES, "Timers", "OVERDUE"),
     /** A member has no name in the list of members, until it records one. */
     ANNOUNCEMENT(TimeBound.DETECTION, Check.MEMBER_IS_RECORDED, "MemberRequests", "NOT_ANNOUNCED"),
     /** A learner is to vote, until it does. */

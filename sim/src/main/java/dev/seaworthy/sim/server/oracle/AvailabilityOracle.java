@@ -30,7 +30,7 @@ final class AvailabilityOracle {
     /** How many times its mean a random delay may take. */
     private static final int MEANS_MAX = 20;
 
-    private static final int SLOW_CALLS_MAX = 12;
+    private static final int SLOW_CALLS_MAX = 5;
 
     /** The size of the chunks of a forwarded result from which on a simulated one needs few. */
     private static final int CHUNK_BYTES_MIN = 4_096;
@@ -61,7 +61,7 @@ final class AvailabilityOracle {
         Cause cause = call.outcome.cause();
         long tookNanos = cluster.now() - call.arrivedNanos;
         boolean mustSucceed = cluster.judges(Check.CALL_SUCCEEDS, excuse(call), call.form());
-        if (mustSucceed && cause == null && call.request() instanceof KvRequest && call.arrivedNanos > comparedNanos) {
+        if (mustSucceed && cause == null && needsOneRound(call.request()) && call.arrivedNanos > comparedNanos) {
             comparedNanos = cluster.now();
             compareLatency(call, tookNanos);
         }
@@ -136,6 +136,10 @@ final class AvailabilityOracle {
                 || request instanceof MaintenanceRequest.Capture
                         && cluster.spec().hasDurableApplication();
         return nanos + (waits ? TimeBound.REACTION.nanos(cluster.scenario()) / MEANS_MAX : 0);
+    }
+
+    private static boolean needsOneRound(Request<?> request) {
+        return request instanceof KvRequest.Write || request instanceof KvRequest.Read<?> read && !read.serializable();
     }
 
     /** A wait for a heartbeat or a poll is within every bound, but shows if it is the rule. */

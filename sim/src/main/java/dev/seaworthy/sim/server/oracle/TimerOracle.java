@@ -45,7 +45,10 @@ public final class TimerOracle {
         return pending.isEmpty();
     }
 
-    /** Cluster time stands still without a leader, so the next timer gets the rest of its delay after each entry. */
+    /**
+     * The log must get an entry when the next timer is due, and before that now and then, to record the time for the
+     * next leader. Clocks may be slow.
+     */
     void checkProgress(long clusterNanos) {
         String excuse = cluster.service().servingSinceNanos() == Long.MAX_VALUE ? "no majority serves" : null;
         pending.entrySet().stream().min(Map.Entry.comparingByValue()).ifPresent(next -> {
@@ -60,10 +63,11 @@ public final class TimerOracle {
                                     cluster.logFullNanos(),
                                     cluster.service().servingSinceNanos()),
                             excuse,
-                            2 * leftNanos,
+                            Math.min(leftNanos, cluster.spec().application().idleNanosMax()) * 5 / 4
+                                    + cluster.service().callNanos(),
                             "the timer ",
                             next.getKey(),
-                            " does not fire");
+                            " neither fires nor has its time recorded");
         });
     }
 
