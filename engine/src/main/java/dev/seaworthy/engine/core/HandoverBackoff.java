@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class HandoverBackoff {
     /** Why a member is passed over. */
     enum Cause {
-        /** It was chosen as a better leader. If the leadership comes back, it was none. */
+        /** A handover to a better leader has involved it. The same one must not recur soon. */
         CHOSEN(16),
         /** A transfer to it has blocked proposals, and timed out. */
         FAILED(32),
@@ -42,7 +42,9 @@ final class HandoverBackoff {
 
     void add(Member member, Cause cause, long nowNanos) {
         waits.values().removeIf(it -> elapsedTimeouts(it, nowNanos) > STABLE_WAITS * it.timeouts());
-        long doubled = waits.containsKey(member) ? 2 * waits.get(member).timeouts() : 0;
+        // The quick retries of an unfit leader have one cause, and must not add up to hours.
+        long factor = allows(member, Fitness.IMPAIRED, nowNanos) ? 2 : 1;
+        long doubled = waits.containsKey(member) ? factor * waits.get(member).timeouts() : 0;
         waits.put(member, new Wait(nowNanos, Math.min(Math.max(cause.timeouts, doubled), TIMEOUTS_MAX)));
     }
 
@@ -54,9 +56,9 @@ final class HandoverBackoff {
                 || elapsedTimeouts(wait, nowNanos) >= wait.timeouts() / (leader == Fitness.FIT ? 1 : IMPAIRED_DIVISOR);
     }
 
-    /** Since when the member is passed over; {@link Long#MIN_VALUE} if it is not. */
+    /** Since when the member is passed over; {@link Long#MIN_VALUE} if it is not, or was only chosen once. */
     long sinceNanos(Member member, long nowNanos) {
-        return allows(member, Fitness.FIT, nowNanos)
+        return allows(member, Fitness.FIT, nowNanos) || waits.get(member).timeouts() == Cause.CHOSEN.timeouts
                 ? Long.MIN_VALUE
                 : waits.get(member).sinceNanos();
     }

@@ -48,13 +48,12 @@ public final class LeadershipEvents {
     }
 
     /** How well this replica could lead. A full disk is left out, because it has a notice of its own. */
-    public Fitness fitness() {
-        return state.isDiskStalled() ? Fitness.UNFIT : state.machineFitness;
-    }
-
-    /** Whether this replica was replaced for being slow, so recently that it should not lead again yet. */
-    public boolean isInBackoff() {
-        return !state.handovers.allows(state.self(), Fitness.FIT, state.nowNanos);
+    public Fitness fitness(long nowNanos) {
+        if (state.isDiskStalled()) {
+            return Fitness.UNFIT;
+        }
+        boolean wasSlowLeader = !state.handovers.allows(state.self(), Fitness.FIT, nowNanos);
+        return wasSlowLeader && state.machineFitness == Fitness.FIT ? Fitness.IMPAIRED : state.machineFitness;
     }
 
     /** Whether this replica leads and, if it had this fitness, would hand over to a member that is alive. */

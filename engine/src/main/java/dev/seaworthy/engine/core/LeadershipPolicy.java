@@ -122,7 +122,7 @@ final class LeadershipPolicy {
             if (fitness == Fitness.UNFIT
                     && leader.transfer() != null
                     && leader.transfer().target().equals(follower)) {
-                transfers.abort(leader, Reason.NO_TARGET);
+                transfers.abort(leader, Reason.TARGET_UNFIT);
             }
         }
     }
@@ -189,6 +189,10 @@ final class LeadershipPolicy {
                 state.probes.hit(cause);
                 if (own == Fitness.IMPAIRED) {
                     state.handovers.add(it.member(), HandoverBackoff.Cause.CHOSEN, state.nowNanos);
+                }
+                if (cause == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
+                    // As a follower it would seem fit, and get the leadership back for its priority or for balance.
+                    state.handovers.add(state.self(), HandoverBackoff.Cause.CHOSEN, state.nowNanos);
                 }
                 begin(leader, it);
             });

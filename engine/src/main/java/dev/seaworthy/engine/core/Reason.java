@@ -97,7 +97,9 @@ public enum Reason {
     GROUP_DELETED("the group was deleted"),
 
     /** A role changed, because the leader's links or state machine were slow. Wait for the next leader, and retry. */
-    SLOW_LEADER("the leader was much slower than a quorum of its followers");
+    SLOW_LEADER("the leader was much slower than a quorum of its followers"),
+    /** A transfer was abandoned, because its target reported a stalled disk or state machine. It may still campaign. */
+    TARGET_UNFIT("the target reported that it cannot lead");
 
     private final String sentence;
 

@@ -126,7 +126,8 @@ final class CheckpointSender implements CheckpointListener {
         retryNanos = host.now() + IDLE_CHECKS_MAX * host.core().quorumTimeoutNanos();
         if (++failures >= FAILURES_MAX || cause instanceof DamagedCheckpointException) {
             // The receiver needs another leader. Halting instead could cost the quorum.
-            failingUntilNanos = host.now() + stalledChecksMax * host.core().quorumTimeoutNanos();
+            int checks = cause instanceof DamagedCheckpointException ? stalledChecksMax : 2 * IDLE_CHECKS_MAX;
+            failingUntilNanos = host.now() + checks * host.core().quorumTimeoutNanos();
         }
     }
 

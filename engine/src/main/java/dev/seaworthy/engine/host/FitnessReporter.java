@@ -42,7 +42,8 @@ final class FitnessReporter implements ReplicaExtension {
     }
 
     private Fitness measure() {
-        if (isHung()) {
+        // A leader answers no write while it loads a snapshot.
+        if (isHung() || leadsSinceNanos != NEVER && host.now() >= impairedFromNanos()) {
             return Fitness.UNFIT;
         }
         boolean lacksCheckpoints = host.replica().parts().applier().external().cannotSendCheckpoints();
@@ -82,7 +83,7 @@ final class FitnessReporter implements ReplicaExtension {
     @Override
     public void afterRun() {
         RaftCore core = host.core();
-        Fitness fitness = host.replica().leadership().fitness();
+        Fitness fitness = host.replica().leadership().fitness(host.now());
         if (fitness == (reportedTerm == core.term() ? reported : Fitness.FIT) && host.now() < nextReportNanos) {
             return;
         }

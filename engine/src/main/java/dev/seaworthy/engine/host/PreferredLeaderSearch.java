@@ -54,8 +54,7 @@ public final class PreferredLeaderSearch implements ReplicaExtension {
 
     private boolean couldLead() {
         return LatencyProbes.couldLead(host.core().status())
-                && host.replica().leadership().fitness() == Fitness.FIT
-                && !host.replica().leadership().isInBackoff();
+                && host.replica().leadership().fitness(host.now()) == Fitness.FIT;
     }
 
     /** A leader runs with each heartbeat, so this needs no deadline. */

@@ -35,6 +35,13 @@ class HandoverBackoffTest {
         assertTrue(backoff.allows(new Member(3, 3), Fitness.FIT, 0));
     }
 
+    @Test
+    void quickRetriesDoNotAddUp() {
+        LongStream.range(0, 20).forEach(it -> backoff.add(MEMBER, Cause.FAILED, it * T));
+
+        assertEquals(32, waitAfter(Cause.FAILED, 20));
+    }
+
     private long waitAfter(Cause cause, long timeouts) {
         backoff.add(MEMBER, cause, timeouts * T);
         return waitOf(Fitness.FIT, timeouts);

@@ -216,6 +216,7 @@ class SlowClusterTest {
         }
 
         assertTrue(leader.now - since > STALL, "one slow sync is no reason");
+        assertEquals(Fitness.IMPAIRED, new LeadershipEvents(leader.core).fitness(leader.now + 10 * MAX));
         assertNotNull(leader.core.status().transferTarget());
     }
 
