@@ -3,6 +3,7 @@ package dev.seaworthy.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GuaranteesPageTest {
@@ -21,7 +23,7 @@ class GuaranteesPageTest {
     void everyGuaranteeNamesPropertiesOrTestsThatExist() throws IOException {
         Set<String> checks = checks();
         List<String> rows = Files.readAllLines(Project.root().resolve("docs/guarantees.md")).stream()
-                .filter(line -> line.startsWith("| ") && !line.startsWith("| guarantee |"))
+                .filter(line -> line.startsWith("| ") && !line.endsWith("| checked by |"))
                 .toList();
         List<String> wrong = new ArrayList<>();
         for (String row : rows) {
@@ -32,6 +34,17 @@ class GuaranteesPageTest {
         }
         assertFalse(rows.isEmpty());
         assertEquals(List.of(), wrong);
+    }
+
+    @Test
+    void obligationsAreThoseThatTheSimulatorJudges() throws IOException {
+        String page = Files.readString(Project.root().resolve("docs/guarantees.md"));
+
+        assertEquals(
+                Stream.of(Obligation.values())
+                        .map(it -> it.bound.units() + " *T* | `" + it.property + "` `" + it.code + "`")
+                        .toList(),
+                all(Pattern.compile("(\\d+ \\*T\\* \\| `\\w+` `\\w+`)"), page));
     }
 
     /** The names of all test classes, and the simulator's one-word literals, which include its properties. */

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.member;
 
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.HealthOracle;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.service.LogCacheOracle;
@@ -9,6 +10,7 @@ import dev.seaworthy.sim.service.ProbeMonitor;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.IntSummaryStatistics;
 
 /** Judges the probes and the use of memory of each running member, and the choice of the leader, throughout a run. */
 final class StatusMonitor {
@@ -50,24 +52,25 @@ final class StatusMonitor {
 
     private void checkPriorities() {
         int leader = cluster.oracles().leader();
+        if (cluster.served() == null || leader == 0) {
+            return;
+        }
         ServiceModel service = cluster.service();
-        if (cluster.served() != null
-                && leader != 0
-                && cluster.oracles().committedConfiguration().voters().stream()
-                        .anyMatch(it -> service.runs(it) && priorityOf(it.nodeId()) < priorityOf(leader))) {
-            // A lost or late offer begins the wait again.
-            boolean isDue = service.callNanos() == world.timeoutNanos()
-                    && service.allServe(world.now())
-                    && service.allRunNewestRelease()
-                    && !service.monitor().hasHandedOver();
-            service.obligations()
-                    .pending(
-                            Obligation.PRIORITY,
-                            leader,
-                            isDue ? null : "a voter is unstable, or may be in backoff",
-                            0,
-                            Sentence.node(leader),
-                            " leads in place of a voter with a better priority");
+        IntSummaryStatistics priorities = cluster.oracles().committedConfiguration().voters().stream()
+                .filter(service::runs)
+                .mapToInt(it -> priorityOf(it.nodeId()))
+                .summaryStatistics();
+        // A lost or late offer begins the wait again.
+        boolean isDue = service.callNanos() == world.timeoutNanos()
+                && service.allServe(world.now())
+                && service.allRunNewestRelease()
+                && !service.monitor().hasHandedOver();
+        String excuse = isDue ? null : "a voter is unstable, or may be in backoff";
+        if (priorities.getMin() < priorityOf(leader)) {
+            String what = " leads in place of a voter with a better priority";
+            service.obligations().pending(Obligation.PRIORITY, leader, excuse, 0, Sentence.node(leader), what);
+        } else if (priorities.getMax() > priorityOf(leader)) {
+            world.judges(Check.PRIORITY_IS_FOLLOWED, excuse);
         }
     }
 

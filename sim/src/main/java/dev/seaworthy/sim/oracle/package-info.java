@@ -59,8 +59,8 @@
  *   <li>Disk: a replica's disk has an error that no fault caused, such as a file that the replica itself deleted
  *       ({@code DiskFaultInjector}, outside this package)
  *   <li>Liveness: a healed cluster does not come to rest in time ({@code LivenessOracle})
- *   <li>Progress: a member stands still, owes an outcome, or lets a read time out while no fault is active
- *       ({@code CalmOracle})
+ *   <li>Progress: a member stands still or owes an outcome while a majority is healthy
+ *       ({@code service.ObligationOracle})
  * </ul>
  *
  * <p>Those properties are about harm. {@link dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles} is the

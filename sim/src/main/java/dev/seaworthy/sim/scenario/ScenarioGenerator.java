@@ -27,8 +27,9 @@ import java.util.Locale;
  * <p>More than half of the seeds take their profile from a random {@link Recipe} instead, which adds four to twelve
  * templates. Rare bugs need several faults at once, and such a run has many.
  *
- * <p>A {@link Portfolio} may select a single profile, among them <b>calm</b> and <b>corpus</b>, which are not in the
- * mixture, and may exclude hazards. Excluding a hazard leaves the other settings of a scenario unchanged.
+ * <p>A {@link Portfolio} may select a single profile, among them <b>canary</b>, <b>calm</b> and <b>corpus</b>, which
+ * are not in the mixture, and may exclude hazards. Excluding a hazard leaves the other settings of a scenario
+ * unchanged.
  *
  * <p>All times are proportional to the election timeout, so that the number of events in a run hardly depends on it. In
  * the slow profile, the times of faults and clients are proportional to the latency instead.

@@ -142,7 +142,8 @@ final class ElectionMonitor {
                 || lags
                         && replicas.hasDatabase(leader)
                         && world.faults().suffers(leader, FaultKind.STALL_DATABASE::equals);
-        return !replicas.isPaused(leader)
+        return !seen.isTransferring()
+                && !replicas.isPaused(leader)
                 && !world.faults().isCutOff(leader)
                 && !((hangs || replicas.suffersFromFullDisk(leader)) && replicas.runsNewestRelease(leader));
     }

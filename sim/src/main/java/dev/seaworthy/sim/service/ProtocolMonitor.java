@@ -9,7 +9,6 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
@@ -152,9 +151,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onProbe(Enum<?> probe) {
         tracer.onProbe(probe);
-        if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
-            progress.onSlowLeaderReplaced(node);
-        }
+        progress.onProbe(node, probe);
         owner.onProbe(probe);
     }
 

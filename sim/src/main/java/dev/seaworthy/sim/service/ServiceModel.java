@@ -150,6 +150,11 @@ public final class ServiceModel {
                 .nanos(world.scenario());
     }
 
+    /** What a leader with a {@linkplain #DELAYING delaying} fault may add to a read. */
+    public long leaderDelayNanos() {
+        return world.now() < delayedUntilNanos ? callNanos() : 0;
+    }
+
     public boolean isHealthy(int node) {
         return replicas.replica(node) != null
                 && replicas.runsUsableRelease(node)

@@ -4,11 +4,20 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
+import java.util.List;
 
 /** Derives from the effects of a group's replicas how far each has come, and which outages they cause. */
 public final class ServiceMonitor {
+    private static final List<Enum<?>> BEGIN_BACKOFF = List.of(
+            ReplicaProbe.TRANSFER_FOR_PRIORITY,
+            ReplicaProbe.TRANSFER_FOR_SLOW_DISK,
+            ReplicaProbe.TRANSFER_FOR_STATE_MACHINE,
+            ReplicaProbe.TRANSFER_TIMED_OUT,
+            ReplicaProbe.SLOW_LEADER_REPLACED);
+
     private final World world;
     private final ServiceModel service;
 
@@ -44,6 +53,9 @@ public final class ServiceMonitor {
     void onEffect(int node, Effect effect) {
         if (effect instanceof Effect.ChangeRole change) {
             onRoleChanged(node, change);
+        } else if (effect instanceof Effect.ReadFailed failed && failed.reason() == Reason.HIGHER_TERM) {
+            // Reads fail before the role changes.
+            onTermLeft(node);
         } else if (effect instanceof Effect.ReceiveChunk || effect instanceof Effect.InstallSnapshot) {
             onChunk(node);
         } else if (effect instanceof Effect.AppendOwn append && append.configuration() != null) {
@@ -65,28 +77,36 @@ public final class ServiceMonitor {
         } else if (change.reason() == Reason.DISK_STALLED && node == service.leader()) {
             service.budget().onSteppedDownForItsDisk(node, electedNanos);
         }
-        boolean leavesTerm = change.role() == RoleName.CANDIDATE || change.reason() == Reason.HIGHER_TERM;
-        if (change.role() == RoleName.LEADER || node == service.leader() || leavesTerm && service.follows(node)) {
+        if (change.role() == RoleName.LEADER || node == service.leader()) {
             service.interrupt(Disturbances.ALL, "an election");
+        } else if (change.role() == RoleName.CANDIDATE || change.reason() == Reason.HIGHER_TERM) {
+            onTermLeft(node);
         } else if (change.reason() == Reason.ELECTION_TIMEOUT) {
             service.onLeaderMissed(node);
         }
         leaders[node] = (int) change.leaderId();
     }
 
+    private void onTermLeft(int node) {
+        if (node == service.leader() || service.follows(node)) {
+            service.interrupt(Disturbances.ALL, "an election");
+        }
+    }
+
     /** A node rejects a request because of a transfer, or asks another to campaign. */
     void onTransfer(int node) {
-        hasHandedOver = true;
         if (node == service.leader()) {
             transferring = true;
             service.interrupt(Disturbances.ALL, "a transfer");
         }
     }
 
-    void onSlowLeaderReplaced(int follower) {
-        hasHandedOver = true;
-        service.budget().onSlowLeaderReplaced(follower, leaders[follower], electedNanos);
-        service.interrupt(Disturbances.ALL, "the replacement of a slow leader");
+    void onProbe(int node, Enum<?> probe) {
+        hasHandedOver |= BEGIN_BACKOFF.contains(probe);
+        if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
+            service.budget().onSlowLeaderReplaced(node, leaders[node], electedNanos);
+            service.interrupt(Disturbances.ALL, "the replacement of a slow leader");
+        }
     }
 
     /** The last entry that the state machine of a running replica has got. */

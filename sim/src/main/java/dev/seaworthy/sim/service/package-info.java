@@ -1,6 +1,7 @@
 /**
  * Service under lasting faults, for members and hosts alike. {@link dev.seaworthy.sim.service.ServiceModel} says which
- * replicas must serve; the other classes judge elections, probes and rolling restarts by it. Nothing here is thread
- * safe.
+ * replicas must serve, from the injected faults and the effects that {@link dev.seaworthy.sim.service.ServiceMonitor}
+ * sees. Monitors name what is pending, and {@link dev.seaworthy.sim.service.ObligationOracle} judges how long it takes.
+ * Nothing here is thread safe.
  */
 package dev.seaworthy.sim.service;

@@ -128,7 +128,7 @@ final class LockHandoverOracle {
                                 Obligation.LOCK,
                                 call,
                                 excuse,
-                                0,
+                                cluster.service().leaderDelayNanos(),
                                 call.describe(),
                                 " at ",
                                 Sentence.node(call.node),

@@ -5,6 +5,7 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.Arrays;
@@ -79,6 +80,8 @@ final class MemberRecordOracle {
                                 cluster.spec().limits().calls().timeoutNanos(),
                                 node(node),
                                 isNamed ? " has caught up, but is a learner" : " does not record its name");
+            } else if (cluster.isMember(node)) {
+                cluster.judges(Check.MEMBER_IS_RECORDED, cluster.service().excuse(node, cluster.now()));
             }
         }
     }

@@ -6,6 +6,7 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.service.ServiceModel;
 import java.util.Map;
@@ -85,13 +86,15 @@ public final class VersionOracle {
     }
 
     void checkProgress() {
+        ServiceModel service = cluster.service();
+        // An older release of the engine announces no version.
+        String excuse =
+                service.allServe(cluster.now()) && service.allRunNewestRelease() ? null : "a member has a fault";
         if (isUpgradeDue()) {
-            ServiceModel service = cluster.service();
-            // An older release of the engine announces no version.
-            String excuse =
-                    service.allServe(cluster.now()) && service.allRunNewestRelease() ? null : "a member has a fault";
             service.obligations()
                     .pending(Obligation.UPGRADE, version(), excuse, 0, "the cluster stays at version ", version());
+        } else if (versionAt.size() > 1) {
+            cluster.judges(Check.VERSION_RISES, excuse);
         }
     }
 
