@@ -4,6 +4,7 @@ import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Fitness;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.LeadershipEvents;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import java.util.List;

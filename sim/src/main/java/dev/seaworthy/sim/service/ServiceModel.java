@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
