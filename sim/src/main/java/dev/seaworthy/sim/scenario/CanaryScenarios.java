@@ -5,8 +5,8 @@ import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -108,7 +108,8 @@ public final class CanaryScenarios {
     }
 
     Scenario plain() {
-        List<MachineSpec> machines = new SettingsGenerator(new KeyedRandom(seed), Profile.CANARY, hazards, Set.of())
+        List<MachineSpec> machines = new SettingsGenerator(
+                        new KeyedRandom(seed), Profile.CANARY, hazards, EnumSet.noneOf(TemplateRequirement.class))
                 .machines(plan.nodes()).stream()
                         .map(it -> new MachineSpec(
                                 it.offsetNanos(), it.driftPpm(), it.electionPriority(), Capabilities.ALL))

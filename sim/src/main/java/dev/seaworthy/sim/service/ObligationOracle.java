@@ -17,7 +17,7 @@ public final class ObligationOracle {
     /** Since when each has been pending without an excuse, as of this round and of the one before. */
     private Map<Pending, Long> current = new LinkedHashMap<>();
 
-    private Map<Pending, Long> previous = Map.of();
+    private Map<Pending, Long> previous = new LinkedHashMap<>();
 
     ObligationOracle(World world, ReplicaSet replicas) {
         this.world = world;
