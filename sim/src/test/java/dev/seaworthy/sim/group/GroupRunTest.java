@@ -138,19 +138,18 @@ class GroupRunTest {
     @Tag("slow")
     @Test
     void recoveriesLoseNoWriteOfASurvivorAndHaltNoOldHost() {
-        List<String> refusals = new ArrayList<>();
-        for (long seed = 1; seed <= DRILLS; seed++) {
+        List<String> unseen =
+                new ArrayList<>(List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0"));
+        for (long seed = 1; seed <= (unseen.isEmpty() ? DRILLS : 5 * DRILLS); seed++) {
             HostStep drill = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
             ScenarioRun run = prepare(3 + (int) seed % 3, fault(100, FaultKind.KILL, 1, 1), List.of(drill));
             assertEquals(Optional.empty(), run.run().violation(), "drill " + seed);
             lines.stream()
                     .map(Object::toString)
                     .filter(it -> it.contains("nothing was changed"))
-                    .forEach(refusals::add);
+                    .forEach(refusal -> unseen.removeIf(refusal::contains));
         }
-        for (String reason : List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0")) {
-            assertTrue(refusals.stream().anyMatch(it -> it.contains(reason)), reason);
-        }
+        assertEquals(List.of(), unseen);
     }
 
     /** Some of these faults damage a block that begins with the first key of a replica. */

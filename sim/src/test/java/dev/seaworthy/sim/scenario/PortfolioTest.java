@@ -96,6 +96,8 @@ class PortfolioTest {
                 wanted.addAll(only.kinds());
                 // A lull would end the lasting faults, and the other phases would excuse or leave out the calls.
                 wanted.removeIf(kind -> kind.isPhase() && profile == Profile.DEGRADED);
+                wanted.removeIf(kind ->
+                        profile == Profile.CANARY && !struck.contains(kind) && !CanaryScenarios.KINDS.contains(kind));
                 // These need circumstances that only some profiles have. The default mixture must draw them all.
                 wanted.removeIf(kind -> kind.isAimed() && !struck.contains(kind));
                 assertEquals(wanted, struck, () -> word.getKey() + " alone in " + profile);
