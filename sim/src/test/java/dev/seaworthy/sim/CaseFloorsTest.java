@@ -117,11 +117,11 @@ class CaseFloorsTest {
         for (long seed = 5; seed <= CANARY_SEED_MAX && !empty.isEmpty(); seed += 5) {
             RunResult run = simulator.run(simulator.scenario(seed, Portfolio.DEFAULT), null);
             assertEquals(Optional.empty(), run.violation(), "seed " + seed);
-            empty.removeIf(run.cases()::containsKey);
+            empty.removeAll(run.cases().keySet());
         }
         SharedCampaign.runs()
                 .limit(SEEDS)
-                .forEach(run -> empty.removeIf(run.result().cases()::containsKey));
+                .forEach(run -> empty.removeAll(run.result().cases().keySet()));
 
         assertEquals(List.of(), empty);
     }
