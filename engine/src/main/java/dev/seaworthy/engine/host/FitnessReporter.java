@@ -104,12 +104,11 @@ final class FitnessReporter implements ReplicaExtension {
         if (measure() != machine) {
             return host.now();
         }
-        return Math.min(
-                nextReportNanos,
-                switch (machine) {
-                    case FIT -> Math.min(impairedFromNanos(), hungFromNanos());
-                    case IMPAIRED -> hungFromNanos();
-                    case UNFIT -> NEVER;
-                });
+        long worseNanos = switch (machine) {
+            case FIT -> Math.min(impairedFromNanos(), hungFromNanos());
+            case IMPAIRED -> hungFromNanos();
+            case UNFIT -> NEVER;
+        };
+        return Math.min(nextReportNanos, worseNanos);
     }
 }
