@@ -101,6 +101,15 @@ final class Journal {
         }
     }
 
+    /** After a rollback of the disk, a replica learns from its peers of losses that this journal has forgotten. */
+    void coverIncarnation(long incarnation) {
+        long losses = incarnation >> LOSS_SHIFT;
+        if (losses > state.incarnation()) {
+            // One more, because a crash during the commit counts as a loss, with this epoch.
+            state = new HardState(state.term(), state.votedFor(), losses + 1, state.recovering());
+        }
+    }
+
     void coverReplicaId(long replicaId) {
         if (replicaId > replicaIdBound()) {
             // A vote can change only with the term.

@@ -309,6 +309,7 @@ public final class SharedLog implements LogScheduler.Store {
     void write(ReplicaId id, StorageBatch batch) {
         if (batch.hardState() != null) {
             journal.coverTerm(batch.hardState().term());
+            journal.coverIncarnation(batch.hardState().incarnation());
         }
         try {
             logs.get(id).write(batch);

@@ -113,6 +113,18 @@ class SharedLogTest {
         assertEquals(state, reopen().get(1).restored().hardState());
     }
 
+    /** After a rollback of the disk, peers know of more losses than the journal. */
+    @Test
+    void lostCommitsNeverLowerAnIncarnationThatPeersHaveRaised() throws IOException {
+        long raised = (2L << 32) + 1;
+        saveLogFiles();
+        log.write(replica(1), new StorageBatch(1, new HardState(5, OTHER, raised, true), 0, null, List.of()));
+        log.commit();
+        assertEquals(List.of("clean", "clean", "clean"), verdicts(reopen()));
+        HardState state = reopenSavedLogFiles().get(1).restored().hardState();
+        assertTrue(state.incarnation() > raised, state.toString());
+    }
+
     @Test
     void lostCommitsDoNotBringADivergedReplicaBack() throws IOException {
         log.write(replica(1), new StorageBatch(2, new HardState(2, OTHER, 0, false, true), 0, null, List.of()));
