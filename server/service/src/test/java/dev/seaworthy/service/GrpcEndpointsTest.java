@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -28,6 +29,7 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,6 +48,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -263,10 +268,7 @@ class GrpcEndpointsTest {
                     (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(certificate);
             assertEquals((double) own.getNotAfter().toInstant().getEpochSecond(), Double.parseDouble(expiry.group(1)));
         }
-        assertThrows(IOException.class, () -> get(metrics, null));
-        assertThrows(
-                IOException.class,
-                () -> get(metrics, TlsFiles.of(theirs.certificate(), theirs.key(), ours.authorities())));
+        assertOnlyOurCertificateIsAnswered(metrics, "http/1.1");
         assertThrows(
                 IOException.class,
                 () -> get(metrics, TlsFiles.of(ours.certificate(), ours.key(), theirs.authorities())));
@@ -292,16 +294,40 @@ class GrpcEndpointsTest {
         assertEquals(
                 page.body(),
                 http.send(older, HttpResponse.BodyHandlers.ofString()).body());
-        assertThrows(IOException.class, () -> get(version, null));
-        assertThrows(
-                IOException.class,
-                () -> get(version, TlsFiles.of(theirs.certificate(), theirs.key(), ours.authorities())));
+        assertOnlyOurCertificateIsAnswered(version, "h2");
+        assertOnlyOurCertificateIsAnswered(version, "http/1.1");
         try (Socket socket = jdkContext(ours)
                 .getSocketFactory()
                 .createSocket(servers.address(1).host(), servers.address(1).port())) {
             socket.getOutputStream().write("GET /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertTrue(response.startsWith("HTTP/1.1 200 OK\r\n"), response);
+        }
+    }
+
+    private static void assertOnlyOurCertificateIsAnswered(URI page, String protocol) throws IOException {
+        assertTrue(isAnswered(page, protocol, ours));
+        assertFalse(isAnswered(page, protocol, null));
+        assertFalse(isAnswered(page, protocol, TlsFiles.of(theirs.certificate(), theirs.key(), ours.authorities())));
+    }
+
+    /**
+     * With TLS 1.3, a client learns that it is refused only after its handshake. JDK 17's HTTP/2 client sometimes
+     * misses that, and waits forever on the closed connection, so this uses a socket.
+     */
+    private static boolean isAnswered(URI page, String protocol, TlsFiles files) throws IOException {
+        String request = protocol.equals("h2")
+                ? "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+                : "GET " + page.getPath() + " HTTP/1.0\r\n\r\n";
+        try (SSLSocket socket =
+                (SSLSocket) jdkContext(files).getSocketFactory().createSocket(page.getHost(), page.getPort())) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {protocol});
+            socket.setSSLParameters(parameters);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return socket.getInputStream().read() >= 0;
+        } catch (SSLException | SocketException refused) {
+            return false;
         }
     }
 
@@ -337,7 +363,7 @@ class GrpcEndpointsTest {
             }
             assertStaysOutside(GrpcEndpoints.connect(one.address(1), Optional.of(ours)));
             assertEquals(200, get(live, theirs).statusCode());
-            assertThrows(IOException.class, () -> get(live, ours));
+            assertFalse(isAnswered(live, "http/1.1", ours));
             assertTrue(stub.withDeadlineAfter(20, TimeUnit.SECONDS).put(PUT).hasHeader());
             before.shutdownNow();
         }
