@@ -14,5 +14,6 @@ open module dev.seaworthy.client {
     requires jdk.unsupported;
 
     exports dev.seaworthy.client;
+    exports dev.seaworthy.client.concurrent;
     exports dev.seaworthy.client.store;
 }

@@ -24,6 +24,7 @@ import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.RaftHostBuilder;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.EmbeddedGroupCluster;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.storage.Directories;
@@ -60,6 +61,21 @@ class GroupServerTest {
 
     private GroupCluster counters(int size) throws IOException {
         return new GroupCluster(home, size, (id, server) -> server.stateMachines(group -> new MemoryCounter()));
+    }
+
+    @Test
+    void stateMachineThatWasUsedBeforeHaltsItsReplica() throws Exception {
+        MemoryCounter kept = new MemoryCounter();
+        try (var cluster = EmbeddedGroupCluster.start(home, 1, (id, host) -> host.stateMachines(group -> kept));
+                var client = new GroupClient(cluster.connectOptions())) {
+            client.createGroup(1, List.of(1L)).join();
+            client.group(1).execute(bytes("add")).join();
+
+            GroupServer restarted = cluster.restart(1);
+
+            CounterLogic.await(() -> restarted.status().join().halted() == 1);
+            assertEquals(1, CounterLogic.number(kept.query(bytes(""))));
+        }
     }
 
     @Test

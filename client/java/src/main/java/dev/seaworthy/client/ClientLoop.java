@@ -1,5 +1,6 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.ClientEffect;
 import dev.seaworthy.retry.ClientEffect.Send;
@@ -21,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,7 +34,7 @@ public final class ClientLoop {
 
     /** Runs each task at once, however many others block: for listeners of watches, and for the loss of a lease. */
     public static final Executor LISTENER_THREADS =
-            Executors.newCachedThreadPool(daemonFactory("seaworthy-client-listener"));
+            Executors.newCachedThreadPool(ElasticPool.daemons("seaworthy-client-listener"));
 
     /** Long enough for an election, during which members let requests wait. */
     static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -116,17 +116,10 @@ public final class ClientLoop {
     }
 
     static ScheduledExecutorService newThread() {
-        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, daemonFactory("seaworthy-client"));
+        ScheduledThreadPoolExecutor thread =
+                new ScheduledThreadPoolExecutor(1, ElasticPool.daemons("seaworthy-client"));
         thread.setRemoveOnCancelPolicy(true);
         return thread;
-    }
-
-    private static ThreadFactory daemonFactory(String name) {
-        return work -> {
-            Thread daemon = new Thread(work, name);
-            daemon.setDaemon(true);
-            return daemon;
-        };
     }
 
     /** Begins a request. If the loop is closed, the listener gets the refusal on the calling thread. */

@@ -1,10 +1,9 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.retry.RequestOutcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
@@ -13,7 +12,7 @@ final class ClientRuntime implements ClientRequests.Admission {
     private final List<MemberChannel> members;
     private final ClientLoop loop;
     private final Semaphore budget = new Semaphore(ClientRequests.PENDING_BYTES_MAX);
-    private final ExecutorService callbacks = Executors.newWorkStealingPool();
+    private final ElasticPool callbacks = ElasticPool.forCallbacks();
     private final ClientRequests requests;
 
     ClientRuntime(ConnectOptions options, Function<RequestOutcome.Failure, Exception> toException) {

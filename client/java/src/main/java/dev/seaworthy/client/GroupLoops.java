@@ -1,11 +1,10 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.retry.GroupTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -26,7 +25,7 @@ final class GroupLoops {
 
     private final List<MemberChannel> hosts;
     private final ScheduledExecutorService thread = ClientLoop.newThread();
-    private final ExecutorService callbacks = Executors.newWorkStealingPool();
+    private final ElasticPool callbacks = ElasticPool.forCallbacks();
 
     // Guarded by this object's lock.
     private final GroupTable<ClientLoop> loops;

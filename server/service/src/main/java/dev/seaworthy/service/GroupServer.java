@@ -198,15 +198,11 @@ public final class GroupServer implements AutoCloseable {
             return databases;
         }
         LongFunction<? extends StateMachine> factory = wanted.inMemory;
-        return (replica, tasks) -> {
-            StateMachine machine = Objects.requireNonNull(
-                    factory.apply(replica.groupId()), "the factory of state machines has returned null");
-            return running.add(
-                    replica.groupId(),
-                    new ApplicationStateMachine(machine, ApplicationLimits.DEFAULT),
-                    tasks,
-                    () -> {});
-        };
+        return (replica, tasks) -> running.add(
+                replica.groupId(),
+                new ApplicationStateMachine(factory.apply(replica.groupId()), ApplicationLimits.DEFAULT),
+                tasks,
+                () -> {});
     }
 
     private HostCalls newCalls(GroupServerBuilder wanted, long clusterId, HostMetrics metrics) {

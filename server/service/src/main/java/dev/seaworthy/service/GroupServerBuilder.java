@@ -20,6 +20,7 @@ import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.application.UsedMachines;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
 import dev.seaworthy.storage.StoreException;
@@ -115,17 +116,20 @@ public final class GroupServerBuilder {
      * state machine is called. A backup is loaded in the same way, into an object that is dropped afterwards.
      *
      * @param factory returns a new, empty object for the group with the given id, whenever the host opens a replica. If
-     *     it throws, only that replica halts
+     *     it throws, or returns an object again, only that replica halts
      */
     public GroupServerBuilder stateMachines(LongFunction<? extends StateMachine> factory) {
         require(durable == null, ONE_KIND);
-        inMemory = Objects.requireNonNull(factory, "factory");
+        Objects.requireNonNull(factory, "factory");
+        inMemory = groupId -> UsedMachines.claim(
+                Objects.requireNonNull(factory.apply(groupId), "the factory of state machines has returned null"),
+                "the factory of stateMachines must return a new object for every call");
         return this;
     }
 
     /**
      * State machines with one database per replica, inside the data directory. The server opens, closes and deletes
-     * them, on a fixed number of threads.
+     * them, on threads that they share.
      *
      * @param factories returns what opens the database of the group with the given id. Called by several threads at
      *     once. If either throws, only that replica halts

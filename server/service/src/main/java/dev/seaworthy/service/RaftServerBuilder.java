@@ -22,6 +22,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.application.MemberListeners;
+import dev.seaworthy.service.application.UsedMachines;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.MemberBootstrap;
 import dev.seaworthy.service.backup.RestorePlan;
@@ -34,7 +35,6 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.directory.FormationDirectory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,9 +54,6 @@ import java.util.function.Consumer;
  * range. Not thread-safe.
  */
 public final class RaftServerBuilder {
-    /** A state machine that is given to a second server would apply the log to a state that includes it already. */
-    private static final List<WeakReference<StateMachine>> USED = new ArrayList<>();
-
     private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
     private final List<ClusterListener> clusterListeners = new ArrayList<>();
     private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
@@ -316,7 +313,7 @@ public final class RaftServerBuilder {
     public RaftServer start() throws IOException {
         validate();
         if (machine instanceof UserMachine.InMemory inMemory) {
-            claim(inMemory.machine());
+            UsedMachines.claim(inMemory.machine(), "call stateMachine with a new object for every start");
         }
         if (FormationDirectory.isUnformed(directory)) {
             createData();
@@ -376,17 +373,6 @@ public final class RaftServerBuilder {
         if (tls.isEmpty() && !plaintextAnywhere) {
             requireLoopback(bound(members.get(nodeId)));
             requireLoopback(bound(clientAddress));
-        }
-    }
-
-    private static void claim(StateMachine machine) {
-        synchronized (USED) {
-            USED.removeIf(used -> used.refersTo(null));
-            require(
-                    USED.stream().noneMatch(used -> used.refersTo(machine)),
-                    "this state machine was given to a server before: call stateMachine with a new"
-                            + " object for every start");
-            USED.add(new WeakReference<>(machine));
         }
     }
 

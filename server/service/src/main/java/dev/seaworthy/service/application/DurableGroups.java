@@ -1,5 +1,6 @@
 package dev.seaworthy.service.application;
 
+import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.durable.DurableApplication;
@@ -16,8 +17,6 @@ import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.concurrent.DaemonThreads;
-import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.directory.FolderOwner;
 import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.files.StateFolders;
@@ -28,10 +27,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -39,14 +41,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,8 +55,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The {@link DurableStateMachine}s of a host, each in {@code state/GROUP-REPLICA/} of the data directory. They share
- * one pool of threads for each {@link StateWorkers.Lane}, and one that opens, closes and deletes them. No group can
- * occupy all threads of a pool.
+ * one pool of threads for each {@link StateWorkers.Lane}, and one that opens, closes and deletes them. A pool grows while
+ * jobs block, so that a group delays no other.
  *
  * <p>Called on the host's thread, except {@link #close} and the methods for backups.
  */
@@ -68,6 +68,14 @@ public final class DurableGroups implements GroupApplication.Factory {
 
     /** For checkpoints, and for transfers. */
     private static final int BACKGROUND_THREADS = 2;
+
+    /** For each pool, including the threads that are blocked. */
+    private static final int THREADS_MAX = Math.max(1_024, THREADS);
+
+    private static final Duration BLOCKED = Duration.ofMillis(100);
+
+    /** Checkpoints are long, and many at once would saturate the disk. */
+    private static final Duration BACKGROUND_BLOCKED = Duration.ofSeconds(30);
 
     private static final DurableLimits LIMITS = DurableLimits.DEFAULT.withRunningQueriesMax(THREADS / 2);
 
@@ -89,18 +97,32 @@ public final class DurableGroups implements GroupApplication.Factory {
     public record Pools(BiConsumer<StateWorkers.Lane, Runnable> lanes, Executor files, Runnable shutdown) {
         /** The threads of this host, which start on demand. */
         public static Pools of(long nodeId) {
-            UnaryOperator<String> names = pool -> "seaworthy-state-" + pool + "-" + nodeId;
-            LaneThreads<StateWorkers.Lane> lanes = new LaneThreads<>(
-                    StateWorkers.Lane.class,
-                    lane -> lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY
-                            ? THREADS
-                            : BACKGROUND_THREADS,
-                    names);
-            ExecutorService files = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory(names.apply("files")));
-            return new Pools(lanes::execute, files, () -> {
-                lanes.shutdown();
+            Map<StateWorkers.Lane, ElasticPool> lanes = new EnumMap<>(StateWorkers.Lane.class);
+            for (StateWorkers.Lane lane : StateWorkers.Lane.values()) {
+                boolean isUrgent = lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY;
+                lanes.put(lane, newPool(lane.name().toLowerCase(Locale.ROOT) + "-" + nodeId, isUrgent));
+            }
+            ElasticPool files = newPool("files-" + nodeId, true);
+            return new Pools((lane, job) -> execute(lanes.get(lane), job), files, () -> {
+                lanes.values().forEach(ElasticPool::shutdown);
                 files.shutdown();
             });
+        }
+
+        private static void execute(ElasticPool pool, Runnable job) {
+            try {
+                pool.execute(job);
+            } catch (RejectedExecutionException closed) {
+                // The databases are closed, and no replica waits for the job.
+            }
+        }
+
+        private static ElasticPool newPool(String name, boolean isUrgent) {
+            return new ElasticPool(
+                    "seaworthy-state-" + name,
+                    isUrgent ? THREADS : BACKGROUND_THREADS,
+                    THREADS_MAX,
+                    isUrgent ? BLOCKED : BACKGROUND_BLOCKED);
         }
     }
 
