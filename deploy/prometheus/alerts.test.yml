@@ -126,3 +126,20 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{}', value: 1}
+
+  - name: limits of clients
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_client_connections{job="seaworthy",instance="a"}', values: 9 9 9 10 10}
+      - {series: 'seaworthy_client_connections_max{job="seaworthy",instance="a"}', values: 10x4}
+      - {series: 'seaworthy_refused_watch_streams_total{job="seaworthy",instance="b"}', values: 0 0 0 1 1}
+      - {series: 'seaworthy_refused_connections_total{job="seaworthy",instance="c",port="clients",reason="limit"}', values: 1 1 1 2 2}
+      - {series: 'seaworthy_refused_connections_total{job="seaworthy",instance="d",port="clients",reason="tls"}', values: 1+1x4}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyClientLimitReached"}', value: 3}

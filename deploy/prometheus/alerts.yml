@@ -158,6 +158,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires within two weeks; other members will then refuse it"
 
+      - alert: SeaworthyClientLimitReached
+        expr: >-
+          seaworthy_client_connections{job="seaworthy"} >= seaworthy_client_connections_max{job="seaworthy"}
+          or increase(seaworthy_refused_watch_streams_total{job="seaworthy"}[5m]) > 0
+          or sum without (port, reason) (increase(seaworthy_refused_connections_total{job="seaworthy",reason="limit"}[5m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} refuses connections or watch streams"
+          description: Its log names the limit. Raise that or the heap, or find the client that leaks them.
+
       - alert: SeaworthyGroupsWithoutLeader
         expr: >-
           seaworthy_host_groups_leaderless{job="seaworthy"} > 0

@@ -76,8 +76,8 @@ final class FlagTable {
                 "enable-lease-checkpoint enable-lease-checkpoint-persist",
                 "the remaining time of a lease always survives a change of leader");
         ignore(
-                "grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout max-concurrent-streams"
-                        + " raft-read-timeout raft-write-timeout socket-reuse-address socket-reuse-port",
+                "grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout raft-read-timeout"
+                        + " raft-write-timeout socket-reuse-address socket-reuse-port",
                 "the settings of connections are fixed");
         ignore("initial-election-tick-advance max-learners downgrade-check-time", "this setting is fixed");
         add(new Rule(Treatment.IGNORED, "it is always on", TRUE), "pre-vote strict-reconfig-check");

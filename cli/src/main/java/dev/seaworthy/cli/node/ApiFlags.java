@@ -48,6 +48,13 @@ final class ApiFlags {
     private int maxTxnOps = ApiOptions.DEFAULT.maxTxnOps();
 
     @Option(
+            names = "--max-concurrent-streams",
+            paramLabel = "N",
+            description = "How many calls one connection may have open. Further ones wait in the client; default: "
+                    + "16384 more than --max-watch-streams.")
+    private long maxConcurrentStreams;
+
+    @Option(
             names = "--auto-compaction-mode",
             paramLabel = "MODE",
             description = "What --auto-compaction-retention means: periodic (a time), revision (a number of "
@@ -73,7 +80,12 @@ final class ApiFlags {
                 .withAutoCompaction(AutoCompactionFlags.parse(autoCompactionMode, autoCompactionRetention));
     }
 
-    /** The same, with those of etcd's flags that make authentication stricter. */
+    /** etcd allows up to 4294967295, and so do its users' configurations. */
+    int maxConcurrentStreams() {
+        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, maxConcurrentStreams));
+    }
+
+    /** The options, with those of etcd's flags that make authentication stricter. */
     ApiOptions toOptions(EtcdFlags etcd) {
         ApiOptions options = toOptions();
         Optional<Setting> token = etcd.get("auth-token");

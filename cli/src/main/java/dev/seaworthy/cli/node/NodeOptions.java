@@ -16,6 +16,7 @@ import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.ClientLimits;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.ServiceTuning;
 import dev.seaworthy.service.ops.OpsOptions;
@@ -196,6 +197,20 @@ final class NodeOptions {
     String stateMachine;
 
     @Option(
+            names = "--max-connections",
+            paramLabel = "N",
+            description = "How many connections of clients may be open; default: one per 128 KiB of heap, at least "
+                    + "4096.")
+    private int maxConnections = ClientLimits.DEFAULT.maxConnections();
+
+    @Option(
+            names = "--max-watch-streams",
+            paramLabel = "N",
+            description = "How many streams of watches may be open. jetcd needs one for each watcher; default: one "
+                    + "per 16 KiB of heap, at least 16384.")
+    private int maxWatchStreams = ClientLimits.DEFAULT.maxWatchStreams();
+
+    @Option(
             names = "--stop-at-end-of-input",
             description =
                     "Also stop when standard input ends, for a program that starts a node and may be " + "killed.")
@@ -277,7 +292,8 @@ final class NodeOptions {
                     snapshotEntries == null,
                     api.toOptions(etcd),
                     divergencePolicy,
-                    CorruptCheckFlags.checksInitially(etcd));
+                    CorruptCheckFlags.checksInitially(etcd),
+                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams()));
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

@@ -11,6 +11,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ClientEndpoints;
+import dev.seaworthy.service.ClientLimits;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
@@ -346,6 +347,22 @@ class EtcdFlagsTest {
         try (Stream<Path> files = Files.list(etcd)) {
             assertEquals(List.of(etcd.resolve("member")), files.toList());
         }
+    }
+
+    @Test
+    void limitsOfClientsFollowTheirFlags() {
+        assertEquals(ClientLimits.DEFAULT, settings(Map.of(), PEERS).tuning().clientLimits());
+        assertEquals(
+                new ClientLimits(5, 6, Integer.MAX_VALUE),
+                settings(
+                                Map.of("ETCD_MAX_CONCURRENT_STREAMS", "4294967295"),
+                                PEERS + " --max-connections=5 --max-watch-streams=6")
+                        .tuning()
+                        .clientLimits());
+        assertEquals(
+                "cannot start: max-connections must be at least 1, not 0",
+                assertThrows(BadInputException.class, () -> settings(Map.of(), PEERS + " --max-connections=0"))
+                        .getMessage());
     }
 
     @Test

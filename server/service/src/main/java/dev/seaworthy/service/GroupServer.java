@@ -33,6 +33,7 @@ import dev.seaworthy.service.grpc.UnimplementedMethods;
 import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
+import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.net.TlsRestrictions;
 import dev.seaworthy.service.ops.HostMetrics;
@@ -71,12 +72,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
-
-    /**
-     * As many as a client lets be pending. With fewer, the calls of one slow group could make those of all others wait
-     * in the client.
-     */
-    private static final int CALLS_PER_CONNECTION_MAX = 16_384;
 
     private static final long DRAIN_MILLIS = 1_000;
 
@@ -225,9 +220,9 @@ public final class GroupServer implements AutoCloseable {
         ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
         HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
-        Server server = GrpcEndpoints.listen(
-                        address, tls, wanted.plaintextAnywhere, threads.clients(), meters.refusedConnections(), http)
-                .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+        ConnectionLimit limit = ConnectionLimit.of(wanted.clientLimits.maxConnections(), meters);
+        Server server = GrpcEndpoints.listen(address, tls, wanted.plaintextAnywhere, threads.clients(), limit, http)
+                .maxConcurrentCallsPerConnection(wanted.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
                 .intercept(meters.calls(
                         List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))

@@ -62,6 +62,7 @@ public final class GroupServerBuilder {
     boolean plaintextAnywhere;
     HostOptions options = HostOptions.DEFAULT;
     DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
+    ClientLimits clientLimits = ClientLimits.DEFAULT;
     HostListener listener = HostListener.NONE;
     LongFunction<? extends StateMachine> inMemory;
     LongFunction<? extends DurableStateMachine.Factory> durable;
@@ -166,6 +167,12 @@ public final class GroupServerBuilder {
     /** How long a request of {@link GroupServer#client} may take, including retries; 10 s by default. */
     public GroupServerBuilder requestTimeout(Duration timeout) {
         requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
+        return this;
+    }
+
+    /** See {@link RaftServerBuilder#clientLimits}. */
+    public GroupServerBuilder clientLimits(ClientLimits limits) {
+        clientLimits = Objects.requireNonNull(limits, "limits");
         return this;
     }
 

@@ -5,11 +5,6 @@ import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.etcd.KVGrpc;
-import dev.seaworthy.etcd.LeaseGrpc;
-import dev.seaworthy.etcd.WatchGrpc;
-import dev.seaworthy.etcd.election.ElectionGrpc;
-import dev.seaworthy.etcd.lock.LockGrpc;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.node.NodeHalt;
@@ -19,42 +14,24 @@ import dev.seaworthy.node.runtime.ServerDrain;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.application.DurableRuntime;
 import dev.seaworthy.service.application.UserMachine;
-import dev.seaworthy.service.call.CallInterceptor;
 import dev.seaworthy.service.call.LoopWatchdog;
-import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.grpc.GrpcServices;
 import dev.seaworthy.service.grpc.HealthTracker;
-import dev.seaworthy.service.grpc.MalformedRequestHandler;
-import dev.seaworthy.service.grpc.UnimplementedMethods;
-import dev.seaworthy.service.http.HttpGateway;
-import dev.seaworthy.service.http.MessageLimits;
-import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
-import dev.seaworthy.service.net.ConnectionLimit;
-import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.MonitoredMember;
 import dev.seaworthy.service.ops.OpsPages;
-import dev.seaworthy.service.protocol.Headers;
-import dev.seaworthy.service.watch.WatchService;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreIdentity;
-import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
-import io.grpc.ServerInterceptor;
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerStreamTracer;
-import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -75,12 +52,6 @@ public final class KvServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
 
     private static final long OUTCOMES_MILLIS = 200;
-    private static final Set<String> STORE_SERVICES = Set.of(
-            KVGrpc.SERVICE_NAME,
-            WatchGrpc.SERVICE_NAME,
-            LeaseGrpc.SERVICE_NAME,
-            LockGrpc.SERVICE_NAME,
-            ElectionGrpc.SERVICE_NAME);
 
     private final HealthTracker health;
     private final RaftNode node;
@@ -158,8 +129,7 @@ public final class KvServer implements AutoCloseable {
 
     KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup, BeforeClients beforeClients)
             throws IOException {
-        ApiOptions api = tuning.api();
-        api.requireHeap(Runtime.getRuntime().maxMemory());
+        tuning.api().requireHeap(Runtime.getRuntime().maxMemory());
         StoreIdentity identity = DataDirectory.identityOf(options.data());
         long self = identity.member().nodeId();
         threads = new ServerThreads(self);
@@ -190,7 +160,14 @@ public final class KvServer implements AutoCloseable {
             resources.add(listeners::shutdownNow);
             watchLoop(Math.max(tuning.limits().electionTimeoutMaxNanos(), TimeUnit.SECONDS.toNanos(1)));
             beforeClients.run(core.calls());
-            listen(options, api, member);
+            MemberServices services = new MemberServices(options, tuning, member, core, health);
+            if (setup.has(ServerSetup.Feature.IN_PROCESS)) {
+                inProcessChannel = services.serveInProcess(listeners);
+                resources.add(inProcessChannel::shutdownNow);
+            }
+            if (setup.has(ServerSetup.Feature.CLIENT_PORT)) {
+                services.listen(listeners, ops);
+            }
 
             CompletableFuture<Void> unused = node.status()
                     .thenAccept(now -> addresses.setListener(now.replica().configuration(), node::addresses));
@@ -246,73 +223,6 @@ public final class KvServer implements AutoCloseable {
             return runtime.application();
         }
         return machine instanceof UserMachine.InMemory inMemory ? inMemory.machine() : null;
-    }
-
-    private List<BindableService> services(ServiceOptions options, ApiOptions api, Headers headers) {
-        UnaryCalls calls = new UnaryCalls(headers, threads.queries());
-        List<BindableService> services =
-                new ArrayList<>(new GrpcServices(calls, core::view, api.maxRequestBytes(), api.maxTxnOps())
-                        .create(options.data(), options.version(), threads.files()));
-        services.add(new WatchService(core.watches(), headers, threads::currentClientThread));
-        services.add(health.healthService());
-        return services;
-    }
-
-    private void listen(ServiceOptions options, ApiOptions api, CoreRuntime.Environment member) throws IOException {
-        long clusterId = member.identity().clusterId();
-        Meters meters = member.meters();
-        List<BindableService> services = services(options, api, new Headers(clusterId, nodeId(), health::term));
-        Set<String> disabled = member.setup().has(ServerSetup.Feature.STORE) ? Set.of() : STORE_SERVICES;
-        services.removeIf(service ->
-                disabled.contains(service.bindService().getServiceDescriptor().getName()));
-        ClientEndpoints endpoints = options.effectiveClientEndpoints();
-        CallInterceptor calls = new CallInterceptor(
-                core.calls(), clusterId, endpoints.certificates() != ClientCertificates.REQUIRED_WITHOUT_USER);
-        // A call passes them from the last to the first.
-        List<ServerInterceptor> interceptors = List.of(
-                calls,
-                meters.calls(services.stream()
-                        .map(service -> service.bindService().getServiceDescriptor())
-                        .toList()));
-        if (member.setup().has(ServerSetup.Feature.IN_PROCESS)) {
-            serveInProcess(services, calls);
-        }
-        if (!member.setup().has(ServerSetup.Feature.CLIENT_PORT)) {
-            return;
-        }
-        HttpGateway http = new HttpGateway(
-                ops,
-                services.stream()
-                        .map(service -> ServerInterceptors.intercept(service, interceptors))
-                        .toList(),
-                List.of(calls),
-                MessageLimits.forRequests(api.maxRequestBytes(), api.maxTxnOps()));
-        ConnectionLimit limit = GrpcEndpoints.connectionLimit(meters.refusedConnections());
-        ServerStreamTracer.Factory traffic = meters.clientTraffic();
-        MalformedRequestHandler unreadable = new MalformedRequestHandler();
-        for (ClientEndpoints.Listener listener : endpoints.listeners()) {
-            NettyServerBuilder builder = GrpcEndpoints.listen(
-                            listener.address(),
-                            listener.encrypted() ? member.tls() : Optional.empty(),
-                            options.plaintextAnywhere(),
-                            threads.clients(),
-                            limit,
-                            http)
-                    .addTransportFilter(calls)
-                    .addStreamTracerFactory(traffic)
-                    .fallbackHandlerRegistry(new UnimplementedMethods(disabled));
-            interceptors.forEach(builder::intercept);
-            services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
-            listeners.start(builder.build(), listener.address());
-        }
-    }
-
-    private void serveInProcess(List<BindableService> services, CallInterceptor calls) throws IOException {
-        inProcessChannel = listeners.startInProcess(builder -> {
-            builder.addTransportFilter(calls.inProcess()).intercept(calls);
-            services.forEach(builder::addService);
-        });
-        resources.add(inProcessChannel::shutdownNow);
     }
 
     ManagedChannel inProcessChannel() {

@@ -74,6 +74,7 @@ public final class RaftServerBuilder {
     private ServiceTuning tuning = ServiceTuning.DEFAULT;
     private int electionPriority;
     private DivergencePolicy divergencePolicy = ServiceTuning.DEFAULT.divergencePolicy();
+    private ClientLimits clientLimits = ClientLimits.DEFAULT;
     private Optional<ClockBound> leaseClock = Optional.empty();
     private Duration requestTimeout = Duration.ofSeconds(10);
     private Consumer<NodeHalt> haltListener = halt -> {};
@@ -144,6 +145,12 @@ public final class RaftServerBuilder {
     public RaftServerBuilder clientAddress(String address) {
         clientAddress = HostPort.parse(address);
         features.add(ServerSetup.Feature.CLIENT_PORT);
+        return this;
+    }
+
+    /** How many connections and streams the {@link #clientAddress} admits; {@link ClientLimits#DEFAULT} by default. */
+    public RaftServerBuilder clientLimits(ClientLimits limits) {
+        clientLimits = Objects.requireNonNull(limits, "limits");
         return this;
     }
 
@@ -328,11 +335,9 @@ public final class RaftServerBuilder {
         try {
             ServerSetup setup = new ServerSetup(
                     machine, Set.copyOf(features), Optional.of(listeners), this::configure, Capabilities.NONE);
-            RaftServer server = new RaftServer(
-                    new KvServer(options(), tuning.withDivergencePolicy(divergencePolicy), setup),
-                    listeners,
-                    requestTimeout,
-                    tls.isPresent());
+            ServiceTuning tuned = tuning.withDivergencePolicy(divergencePolicy).withClientLimits(clientLimits);
+            RaftServer server =
+                    new RaftServer(new KvServer(options(), tuned, setup), listeners, requestTimeout, tls.isPresent());
             leadershipListeners.forEach(server::addLeadershipListener);
             clusterListeners.forEach(server::addClusterListener);
             server.closeOnHalt(haltListener);

@@ -26,6 +26,7 @@ import java.util.Objects;
  * @param divergencePolicy what the member does when it differs from the majority
  * @param initialCorruptCheck whether a member that starts lets its clients wait until a majority has confirmed its
  *     state, for 5 s at most
+ * @param clientLimits how many connections and streams the member admits
  */
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
@@ -35,7 +36,8 @@ public record ServiceTuning(
         boolean snapshotsByCost,
         ApiOptions api,
         DivergencePolicy divergencePolicy,
-        boolean initialCorruptCheck) {
+        boolean initialCorruptCheck,
+        ClientLimits clientLimits) {
     /** The default number of entries between two snapshots. */
     public static final int SNAPSHOT_ENTRIES = 100_000;
 
@@ -73,6 +75,7 @@ public record ServiceTuning(
         clientRoutes = Map.copyOf(clientRoutes);
         Objects.requireNonNull(api, "api");
         Objects.requireNonNull(divergencePolicy, "divergencePolicy");
+        Objects.requireNonNull(clientLimits, "clientLimits");
         if (snapshotEntries < 1) {
             throw new IllegalArgumentException("at least 1 entry lies between two snapshots, not " + snapshotEntries);
         }
@@ -82,7 +85,7 @@ public record ServiceTuning(
         }
     }
 
-    /** Creates options with {@link DivergencePolicy#HALT_ON_STATE}, and without an initial check. */
+    /** Creates options with {@link DivergencePolicy#HALT_ON_STATE}, no initial check and the default limits. */
     public ServiceTuning(
             Map<Long, HostPort> peerRoutes,
             Map<Long, HostPort> clientRoutes,
@@ -98,7 +101,8 @@ public record ServiceTuning(
                 snapshotsByCost,
                 api,
                 DigestOptions.DEFAULT.policy(),
-                false);
+                false,
+                ClientLimits.DEFAULT);
     }
 
     /** Creates options with {@link ApiOptions#DEFAULT}. */
@@ -130,7 +134,8 @@ public record ServiceTuning(
                 snapshotsByCost,
                 options,
                 divergencePolicy,
-                initialCorruptCheck);
+                initialCorruptCheck,
+                clientLimits);
     }
 
     /** Returns a copy with another divergence policy. */
@@ -143,7 +148,22 @@ public record ServiceTuning(
                 snapshotsByCost,
                 api,
                 policy,
-                initialCorruptCheck);
+                initialCorruptCheck,
+                clientLimits);
+    }
+
+    /** Returns a copy with other limits on connections and streams. */
+    public ServiceTuning withClientLimits(ClientLimits limits) {
+        return new ServiceTuning(
+                peerRoutes,
+                clientRoutes,
+                snapshotEntries,
+                electionTimeout,
+                snapshotsByCost,
+                api,
+                divergencePolicy,
+                initialCorruptCheck,
+                limits);
     }
 
     DigestOptions digests() {

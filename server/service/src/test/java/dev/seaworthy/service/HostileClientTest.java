@@ -343,9 +343,7 @@ class HostileClientTest {
             int sent = 0;
             while (sent < CoreLimits.WAITING_MAX + more) {
                 ManagedChannel channel = channel(servers.address(survivor));
-                for (int i = 0;
-                        i < GrpcEndpoints.CALLS_PER_CONNECTION_MAX && sent < CoreLimits.WAITING_MAX + more;
-                        i++) {
+                for (int i = 0; i < 1_024 && sent < CoreLimits.WAITING_MAX + more; i++) {
                     ClientCalls.asyncUnaryCall(
                             channel.newCall(KVGrpc.getPutMethod(), CallOptions.DEFAULT),
                             put(10),

@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import io.grpc.Grpc;
@@ -373,7 +374,7 @@ class HttpConnectionsTest {
                         Optional.empty(),
                         false,
                         threads.clients(),
-                        new Meters().refusedConnections(),
+                        ConnectionLimit.of(100, new Meters()),
                         http)
                 .build()
                 .start();

@@ -10,6 +10,7 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.relay.RelayChannels;
@@ -195,7 +196,7 @@ class RelayChannelsTest {
                         Optional.empty(),
                         false,
                         threads.clients(),
-                        new Meters().refusedConnections(),
+                        ConnectionLimit.of(100, new Meters()),
                         Servers.noHttp())
                 .addService(new KVGrpc.KVImplBase() {
                     @Override

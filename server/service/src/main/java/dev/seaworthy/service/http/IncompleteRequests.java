@@ -28,7 +28,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Charges the incomplete requests of an HTTP/2 connection to its {@link RequestMemory}, and rejects those that do not
- * fit or have stalled. gRPC buffers each message whole, and limits only its size. Used only by the connection's thread.
+ * fit, have stalled, or arrive slowly while others lack memory. gRPC buffers each message whole, and limits only its
+ * size. Used only by the connection's thread.
  */
 final class IncompleteRequests extends Http2FrameListenerDecorator {
     /** About what a call takes beyond its headers, and a buffer beyond its content. */
@@ -188,7 +189,7 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
     private void onProgress(ChannelHandlerContext context, Request request) {
         request.advanced = true;
         if (request.stallCheck == null) {
-            checkStall(context, request);
+            scheduleCheck(context, request);
         }
     }
 
@@ -200,13 +201,19 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
                 <= 0;
     }
 
-    private void checkStall(ChannelHandlerContext context, Request request) {
-        if (request.advanced || isPaused(request)) {
-            request.advanced = false;
-            request.stallCheck = context.executor()
-                    .schedule(() -> checkStall(context, request), Exchange.REQUEST_SECONDS, TimeUnit.SECONDS);
+    private void scheduleCheck(ChannelHandlerContext context, Request request) {
+        long refusals = memory.refusals();
+        request.advanced = false;
+        request.stallCheck = context.executor()
+                .schedule(() -> checkStall(context, request, refusals), Exchange.REQUEST_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void checkStall(ChannelHandlerContext context, Request request, long earlierRefusals) {
+        if (isPaused(request) || request.advanced && memory.refusals() == earlierRefusals) {
+            scheduleCheck(context, request);
         } else {
-            reject(context, request, Status.UNAVAILABLE.withDescription("seaworthy: the request has stopped arriving"));
+            String why = request.advanced ? "arrives too slowly, and others need its memory" : "has stopped arriving";
+            reject(context, request, Status.UNAVAILABLE.withDescription("seaworthy: the request " + why));
         }
     }
 

@@ -12,6 +12,7 @@ final class RequestMemory {
     static final int FREE_BYTES = 8 << 10;
 
     private final FairShare share;
+    private long refusals;
 
     /** What one connection holds. Used only by its thread. */
     final class Account {
@@ -23,6 +24,13 @@ final class RequestMemory {
             }
             add(bytes);
             return true;
+        }
+
+        /** How often any connection has been refused memory so far. */
+        long refusals() {
+            synchronized (RequestMemory.this) {
+                return refusals;
+            }
         }
 
         void release(long bytes) {
@@ -51,7 +59,9 @@ final class RequestMemory {
     }
 
     private synchronized boolean admits(long chargedBytes) {
-        return share.admits(chargedBytes);
+        boolean admits = share.admits(chargedBytes);
+        refusals += admits ? 0 : 1;
+        return admits;
     }
 
     private synchronized void take(long bytes) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.net;
 
+import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.RefusedConnections;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionLimit {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
+    private static final int CONNECTIONS_EXPECTED = 4_096;
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** The two ends of a connection, by which gRPC names it as well. */
@@ -39,7 +41,18 @@ public final class ConnectionLimit {
     private int open;
     private long lastWarningNanos = System.nanoTime() - WARNING_NANOS;
 
-    /** @param refused is notified of the connections that are admitted within the limit */
+    /** Returns a limit for this process, which reports to these metrics. May be called once for each. */
+    public static ConnectionLimit of(int connectionsMax, Meters meters) {
+        // Only a limit of files that is too low for any use deserves a warning, however large the heap is.
+        FileDescriptors.OF_PROCESS.warnIfFewerThan(Math.min(connectionsMax, CONNECTIONS_EXPECTED));
+        ConnectionLimit limit =
+                new ConnectionLimit(connectionsMax, FileDescriptors.OF_PROCESS, meters.refusedConnections());
+        meters.gauge("seaworthy_client_connections", "Open connections of clients.", limit::open);
+        meters.gauge("seaworthy_client_connections_max", "The limit on connections of clients.", () -> connectionsMax);
+        return limit;
+    }
+
+    /** @param refused is notified of all connections */
     public ConnectionLimit(int connectionsMax, FileDescriptors descriptors, RefusedConnections refused) {
         this.refused = refused;
         this.connectionsMax = connectionsMax;
@@ -56,6 +69,7 @@ public final class ConnectionLimit {
                     refused.watch(made, "clients");
                     context.fireChannelRead(made);
                 } else {
+                    refused.onLimitReached("clients");
                     // It has no event loop yet.
                     made.unsafe().closeForcibly();
                 }
@@ -75,6 +89,10 @@ public final class ConnectionLimit {
                 return connection;
             }
         };
+    }
+
+    private synchronized int open() {
+        return open;
     }
 
     private synchronized void onHandshakeDone(AddressPair connection) {
@@ -128,7 +146,7 @@ public final class ConnectionLimit {
                 at,
                 open < connectionsMax
                         ? ", and the process may open only " + descriptors.most() + " files (ulimit -n)"
-                        : "",
+                        : ", which is the limit (max-connections)",
                 replaces
                         ? "new ones take the places of those that have not completed their handshake"
                         : "no more are let in");

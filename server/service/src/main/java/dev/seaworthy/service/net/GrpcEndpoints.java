@@ -7,7 +7,6 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Sockets;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpGateway;
-import dev.seaworthy.service.ops.RefusedConnections;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -22,12 +21,6 @@ import java.util.concurrent.TimeUnit;
 public final class GrpcEndpoints {
     /** The largest response, as in etcd's own client. A range can be as large as the store. */
     private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
-
-    /** The number of concurrent calls per connection. Further calls wait in the client, as HTTP/2 requires. */
-    public static final int CALLS_PER_CONNECTION_MAX = 1024;
-
-    /** The number of open connections, if the process may open enough files; see {@link ConnectionLimit}. */
-    public static final int CONNECTIONS_MAX = 4096;
 
     private static final int GREETING_SECONDS = 5;
     private static final int PING_SECONDS = 20;
@@ -96,29 +89,12 @@ public final class GrpcEndpoints {
     /**
      * Builds a server that listens on this address once started. A connection has {@value #GREETING_SECONDS} s for its
      * handshake. It is closed if it does not answer pings, and gracefully closed after {@value #IDLE_MINUTES} min
-     * without calls.
+     * without calls. The caller limits the calls per connection.
      *
+     * @param limit may be shared by several servers
      * @param http serves the connections that do not speak gRPC
      * @throws IOException if plaintext would leave the loopback interface without permission
      */
-    public static NettyServerBuilder listen(
-            HostPort address,
-            Optional<ClientTls> tls,
-            boolean plaintextAnywhere,
-            EventLoopGroup threads,
-            RefusedConnections refused,
-            HttpGateway http)
-            throws IOException {
-        return listen(address, tls, plaintextAnywhere, threads, connectionLimit(refused), http);
-    }
-
-    /** The limit of {@value #CONNECTIONS_MAX} connections, which several servers can share. */
-    public static ConnectionLimit connectionLimit(RefusedConnections refused) {
-        FileDescriptors.OF_PROCESS.warnIfFewerThan(CONNECTIONS_MAX);
-        return new ConnectionLimit(CONNECTIONS_MAX, FileDescriptors.OF_PROCESS, refused);
-    }
-
-    /** The same with another limit. */
     public static NettyServerBuilder listen(
             HostPort address,
             Optional<ClientTls> tls,
@@ -143,7 +119,6 @@ public final class GrpcEndpoints {
                 .directExecutor()
                 .maxInboundMessageSize(http.limits().bytesMax())
                 .maxInboundMetadataSize(HttpGateway.HEADERS_BYTES_MAX)
-                .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .handshakeTimeout(GREETING_SECONDS, TimeUnit.SECONDS)
                 .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)

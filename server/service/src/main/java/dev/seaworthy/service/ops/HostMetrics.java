@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 public final class HostMetrics {
     /** What {@link Meters} records beyond these concerns a single replica or the store. */
     private static final Pattern OF_HOSTS =
-            Pattern.compile("seaworthy_(host_.*|refused_connections|durable_(?!synced_index).*)|grpc_server_.*");
+            Pattern.compile(
+            "seaworthy_(host_.*|client_connections.*|refused_connections|durable_(?!synced_index).*)|grpc_server_.*");
 
     private final Meters meters;
     private final LongSupplier certificateExpiry;

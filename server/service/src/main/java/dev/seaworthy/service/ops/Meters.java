@@ -76,7 +76,7 @@ public final class Meters {
 
     private final RefusedConnections refused = new RefusedConnections(counter(
             "seaworthy_refused_connections_total",
-            "Connections at the ports for clients and metrics that failed in their handshake.",
+            "Connections at the ports for clients and metrics that failed in their handshake, or exceeded the limit.",
             "port",
             "reason"));
 
@@ -95,7 +95,7 @@ public final class Meters {
     }
 
     /** Adds a gauge whose value any thread may ask for. */
-    void gauge(String name, String help, LongSupplier value) {
+    public void gauge(String name, String help, LongSupplier value) {
         GaugeWithCallback.builder()
                 .name(name)
                 .help(help)
@@ -110,6 +110,11 @@ public final class Meters {
                 .labelNames(labels)
                 .withoutExemplars()
                 .register(registry);
+    }
+
+    /** Adds a counter, and returns the action that increments it. */
+    public Runnable events(String name, String help) {
+        return counter(name, help)::inc;
     }
 
     /** Observes a replica; use for one replica only. */

@@ -39,6 +39,11 @@ public final class RefusedConnections {
         made.pipeline().addLast(new FirstBytes(port));
     }
 
+    /** Counts a connection that was closed at once, because too many are open. The caller logs that. */
+    public void onLimitReached(String port) {
+        counter.labelValues(port, "limit").inc();
+    }
+
     /** Sees the first bytes of a connection, and leaves it. */
     private final class FirstBytes extends ChannelInboundHandlerAdapter {
         private final String port;

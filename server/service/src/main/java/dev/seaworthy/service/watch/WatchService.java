@@ -10,6 +10,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.service.call.GrpcCall;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.Headers;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -19,12 +20,15 @@ import java.util.function.Supplier;
 /** etcd's Watch service. The server core admits a stream, and the watch core serves it. */
 public final class WatchService extends WatchGrpc.WatchImplBase {
     private final WatchDispatcher watches;
+    private final WatchStreamLimit limit;
     private final Headers headers;
     private final Supplier<Executor> connection;
 
     /** @param connection provides the thread of the current call's connection */
-    public WatchService(WatchDispatcher watches, Headers headers, Supplier<Executor> connection) {
+    public WatchService(
+            WatchDispatcher watches, WatchStreamLimit limit, Headers headers, Supplier<Executor> connection) {
         this.watches = watches;
+        this.limit = limit;
         this.headers = headers;
         this.connection = connection;
     }
@@ -32,6 +36,13 @@ public final class WatchService extends WatchGrpc.WatchImplBase {
     @Override
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> client) {
         GrpcCall call = GrpcCall.current();
+        Status admission = limit.acquire();
+        Runnable onEnd = () -> {
+            if (admission.isOk()) {
+                limit.release();
+            }
+            call.close();
+        };
         // No request is read before the stream is opened.
         AtomicReference<Credentials.Verified> caller = new AtomicReference<>();
         GrpcWatchStream stream = new GrpcWatchStream(
@@ -39,7 +50,11 @@ public final class WatchService extends WatchGrpc.WatchImplBase {
                 (ServerCallStreamObserver<WatchResponse>) client,
                 connection.get(),
                 headers,
-                new GrpcWatchStream.Hooks(() -> call.core().recordTokenUse(caller.get()), call::close));
+                new GrpcWatchStream.Hooks(() -> call.core().recordTokenUse(caller.get()), onEnd));
+        if (!admission.isOk()) {
+            stream.end(admission);
+            return stream;
+        }
         // jetcd sends its token in this header, Patroni in the other one.
         OpenStream open = call.origin().hasTokenHeader() ? OpenStream.WATCH_REPORTING_TOKEN : OpenStream.WATCH;
         call.submit(open, 0, new CallListener<>() {

@@ -1,0 +1,125 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.WatchGrpc;
+import dev.seaworthy.etcd.election.ElectionGrpc;
+import dev.seaworthy.etcd.lock.LockGrpc;
+import dev.seaworthy.service.call.CallInterceptor;
+import dev.seaworthy.service.call.UnaryCalls;
+import dev.seaworthy.service.grpc.GrpcServices;
+import dev.seaworthy.service.grpc.HealthTracker;
+import dev.seaworthy.service.grpc.MalformedRequestHandler;
+import dev.seaworthy.service.grpc.UnimplementedMethods;
+import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.http.MessageLimits;
+import dev.seaworthy.service.net.ClientCertificates;
+import dev.seaworthy.service.net.ConnectionLimit;
+import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.service.ops.OpsPages;
+import dev.seaworthy.service.protocol.Headers;
+import dev.seaworthy.service.watch.WatchService;
+import dev.seaworthy.service.watch.WatchStreamLimit;
+import io.grpc.BindableService;
+import io.grpc.ManagedChannel;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerStreamTracer;
+import io.grpc.ServiceDescriptor;
+import io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The gRPC services of a member, which it offers at its ports for clients and to its own process. */
+final class MemberServices {
+    private static final Set<String> STORE_SERVICES = Set.of(
+            KVGrpc.SERVICE_NAME,
+            WatchGrpc.SERVICE_NAME,
+            LeaseGrpc.SERVICE_NAME,
+            LockGrpc.SERVICE_NAME,
+            ElectionGrpc.SERVICE_NAME);
+
+    private final ServiceOptions options;
+    private final ServiceTuning tuning;
+    private final CoreRuntime.Environment member;
+    private final List<BindableService> services;
+    private final Set<String> disabled;
+    private final CallInterceptor calls;
+
+    /** A call passes them from the last to the first. */
+    private final List<ServerInterceptor> interceptors;
+
+    MemberServices(
+            ServiceOptions options,
+            ServiceTuning tuning,
+            CoreRuntime.Environment member,
+            CoreRuntime core,
+            HealthTracker health) {
+        this.options = options;
+        this.tuning = tuning;
+        this.member = member;
+        ServerThreads threads = member.threads();
+        long clusterId = member.identity().clusterId();
+        Headers headers = new Headers(clusterId, member.identity().member().nodeId(), health::term);
+        ApiOptions api = tuning.api();
+        UnaryCalls unary = new UnaryCalls(headers, threads.queries());
+        services = new ArrayList<>(new GrpcServices(unary, core::view, api.maxRequestBytes(), api.maxTxnOps())
+                .create(options.data(), options.version(), threads.files()));
+        WatchStreamLimit watchStreams =
+                new WatchStreamLimit(tuning.clientLimits().maxWatchStreams(), member.meters());
+        services.add(new WatchService(core.watches(), watchStreams, headers, threads::currentClientThread));
+        services.add(health.healthService());
+        disabled = member.setup().has(ServerSetup.Feature.STORE) ? Set.of() : STORE_SERVICES;
+        services.removeIf(service -> disabled.contains(descriptorOf(service).getName()));
+        ClientCertificates certificates = options.effectiveClientEndpoints().certificates();
+        calls = new CallInterceptor(core.calls(), clusterId, certificates != ClientCertificates.REQUIRED_WITHOUT_USER);
+        List<ServiceDescriptor> descriptors =
+                services.stream().map(MemberServices::descriptorOf).toList();
+        interceptors = List.of(calls, member.meters().calls(descriptors));
+    }
+
+    private static ServiceDescriptor descriptorOf(BindableService service) {
+        return service.bindService().getServiceDescriptor();
+    }
+
+    /** Returns the channel for the member's own process, which the caller closes. */
+    ManagedChannel serveInProcess(ClientListeners listeners) throws IOException {
+        return listeners.startInProcess(builder -> {
+            builder.addTransportFilter(calls.inProcess()).intercept(calls);
+            services.forEach(builder::addService);
+        });
+    }
+
+    /** Starts a server at each address for clients. */
+    void listen(ClientListeners listeners, OpsPages pages) throws IOException {
+        HttpGateway http = new HttpGateway(
+                pages,
+                services.stream()
+                        .map(service -> ServerInterceptors.intercept(service, interceptors))
+                        .toList(),
+                List.of(calls),
+                MessageLimits.forRequests(tuning.api().maxRequestBytes(), tuning.api().maxTxnOps()));
+        ConnectionLimit limit = ConnectionLimit.of(tuning.clientLimits().maxConnections(), member.meters());
+        ServerStreamTracer.Factory traffic = member.meters().clientTraffic();
+        MalformedRequestHandler unreadable = new MalformedRequestHandler();
+        for (ClientEndpoints.Listener listener : options.effectiveClientEndpoints().listeners()) {
+            NettyServerBuilder builder = GrpcEndpoints.listen(
+                            listener.address(),
+                            listener.encrypted() ? member.tls() : Optional.empty(),
+                            options.plaintextAnywhere(),
+                            member.threads().clients(),
+                            limit,
+                            http)
+                    .maxConcurrentCallsPerConnection(tuning.clientLimits().callsPerConnection())
+                    .addTransportFilter(calls)
+                    .addStreamTracerFactory(traffic)
+                    .fallbackHandlerRegistry(new UnimplementedMethods(disabled));
+            interceptors.forEach(builder::intercept);
+            services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
+            listeners.start(builder.build(), listener.address());
+        }
+    }
+}
