@@ -143,3 +143,22 @@ tests:
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="SeaworthyClientLimitReached"}', value: 3}
+
+  - name: a member or a host that has no target
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_transport_peer_connected{job="seaworthy",cluster="m",instance="a",peer="2"}', values: 0x20}
+      - {series: 'seaworthy_transport_peer_connected{job="seaworthy",cluster="m",instance="c",peer="2"}', values: 1x20}
+      - {series: 'seaworthy_transport_peer_connected{job="seaworthy",cluster="m",instance="a",peer="3"}', values: 1x4 0x15}
+      - {series: 'seaworthy_transport_peer_connected{job="seaworthy",cluster="m",instance="b",peer="3"}', values: 1x4 0x15}
+      - {series: 'seaworthy_host_cluster_size{job="seaworthy",cluster="h",instance="a"}', values: 3x20}
+      - {series: 'seaworthy_host_reachable_peers{job="seaworthy",cluster="h",instance="a"}', values: 2x4 1x15}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 14m
+        exp_samples: []
+      - expr: count by (alertname, cluster, peer) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyMemberUnreachable",cluster="m",peer="3"}', value: 1}
+          - {labels: '{alertname="SeaworthyMemberUnreachable",cluster="h"}', value: 1}

@@ -33,6 +33,18 @@ groups:
           summary: "{{ $labels.instance }} is down"
           description: The cluster can lose fewer of the others than it was made for.
 
+      # A pod that is pending has no address, so it has no series "up".
+      - alert: SeaworthyMemberUnreachable
+        expr: >-
+          max by (cluster, peer) (seaworthy_transport_peer_connected{job="seaworthy"}) == 0
+          or min by (cluster) (seaworthy_host_cluster_size{job="seaworthy"} - seaworthy_host_reachable_peers{job="seaworthy"}) > 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ with $labels.peer }}Node {{ . }}{{ else }}A host{{ end }} cannot be reached by the others"
+          description: It is not running, or it is cut off. Run `seaworthy status`.
+
       - alert: SeaworthyReplicaSilent
         expr: seaworthy_node_answers{job="seaworthy"} == 0
         for: 1m
@@ -156,7 +168,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }}: its certificate expires within two weeks; other members will then refuse it"
+          summary: "{{ $labels.instance }}: a certificate expires within two weeks; clients or members will then refuse it"
 
       - alert: SeaworthyClientLimitReached
         expr: >-

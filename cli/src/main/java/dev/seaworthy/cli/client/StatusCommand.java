@@ -198,6 +198,8 @@ public final class StatusCommand implements Callable<Integer> {
     private static void describeMember(StatusResponse status, ObjectNode member) {
         long node = status.getHeader().getMemberId();
         String role = status.getIsLearner() ? "learner" : status.getLeader() == node ? "leader" : "follower";
+        // An earlier release gives the size of its directory as that of its database.
+        long bytesOnDisk = status.getDirectoryBytes() == 0 ? status.getDbSize() : status.getDirectoryBytes();
         member.put("reachable", true)
                 .put("node", node)
                 .put("role", role)
@@ -206,7 +208,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .put("commitIndex", status.getRaftIndex())
                 .put("appliedIndex", status.getRaftAppliedIndex())
                 .put("revision", status.getHeader().getRevision())
-                .put("bytesOnDisk", status.getDbSize())
+                .put("bytesOnDisk", bytesOnDisk)
                 .put("disk", status.getDiskCondition())
                 // An earlier release gives its own version where others expect etcd's.
                 .put("version", status.getRelease().isEmpty() ? status.getVersion() : status.getRelease());

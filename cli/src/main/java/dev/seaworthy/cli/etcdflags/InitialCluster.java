@@ -68,11 +68,10 @@ public record InitialCluster(List<Entry> members, String name, String token, boo
         return cluster;
     }
 
-    /** This member without {@code --initial-cluster}; empty if there is no list, or no other flag has its peer URL. */
+    /** This member without {@code --initial-cluster}, even if its peer URL is a wildcard; empty if no flag has one. */
     public static Optional<InitialCluster> withoutList(EtcdFlags flags) {
         return flags.get("initial-advertise-peer-urls")
                 .or(() -> flags.get("listen-peer-urls"))
-                .filter(urls -> flags.get("initial-cluster").isPresent())
                 .map(urls ->
                         new Entry(nameOf(flags), urls.asList(EtcdUrl::parse).get(0)))
                 .map(self -> withMembers(flags, List.of(self)));

@@ -27,7 +27,7 @@ final class EtcdMember {
     private final InitialCluster cluster;
     private final EtcdEndpoints endpoints;
     private final Optional<OpsOptions> metrics;
-    private boolean listIsStale;
+    private boolean usesStoredAddresses;
 
     /** @throws BadInputException if the flags are invalid or contradict each other */
     EtcdMember(EtcdFlags flags, EtcdEndpoints.OwnOptions own, boolean hasData, HealthPort healthPort) {
@@ -37,7 +37,7 @@ final class EtcdMember {
         metrics = healthPort.addTo(endpoints.metrics(), flags::warn);
     }
 
-    /** A member with data does not need the list, which may have become wrong long before this restart. */
+    /** A member with data needs neither its own URL nor the list, which may have become wrong long ago. */
     private InitialCluster readCluster(boolean mixedSchemes, boolean hasData) {
         try {
             return InitialCluster.of(flags, mixedSchemes);
@@ -46,8 +46,10 @@ final class EtcdMember {
                 throw invalid;
             }
             InitialCluster alone = InitialCluster.withoutList(flags).orElseThrow(() -> invalid);
-            flags.warn("ignoring --initial-cluster: the addresses come from the data. " + invalid.getMessage());
-            listIsStale = true;
+            if (flags.get("initial-cluster").isPresent()) {
+                flags.warn("ignoring --initial-cluster: the addresses come from the data. " + invalid.getMessage());
+            }
+            usesStoredAddresses = true;
             return alone;
         }
     }
@@ -119,7 +121,7 @@ final class EtcdMember {
      * its data, as etcd does on every restart.
      */
     private Map<Long, HostPort> peers(long self) {
-        if (listIsStale) {
+        if (usesStoredAddresses) {
             // Not even its own: the node would announce an address that the flags contradict.
             return Map.of();
         }

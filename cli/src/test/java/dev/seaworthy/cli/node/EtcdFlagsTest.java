@@ -384,6 +384,16 @@ class EtcdFlagsTest {
     }
 
     @Test
+    void memberThatListensEverywhereRestartsWithoutItsInitialFlags() {
+        String flags = "--name=b --listen-peer-urls=http://0.0.0.0:8";
+        NodeSettings restart = settings(flags);
+        assertEquals(Map.of(), restart.options().peers());
+        assertEquals(HostPort.parse("0.0.0.0:8"), restart.options().listenPeer());
+        assertEquals(List.of(), ignored(restart));
+        assertThrows(BadInputException.class, () -> settings(flags + " --data-dir=DATA/new"));
+    }
+
+    @Test
     void memberMayHaveSeveralUrlsAndAHostNameForItsAddress() {
         String urls = "http://127.0.0.2:8,http://127.0.0.1:8";
         NodeSettings settings = settings("--data-dir=DATA/new --name=a --wal-dir=w --enable-v2"

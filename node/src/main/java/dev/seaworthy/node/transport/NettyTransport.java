@@ -192,6 +192,9 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     /** Reports the traffic to this observer from now on. */
     public void observe(PeerObserver observer) {
         transportContext.counters().observer = observer;
+        if (transportContext.security() != null) {
+            observer.onEncrypted(transportContext.security()::expiry);
+        }
     }
 
     /** The address on which this node listens. */

@@ -1,9 +1,19 @@
 package dev.seaworthy.node.transport;
 
+import java.time.Instant;
+import java.util.function.Supplier;
+
 /** Observes the traffic with other nodes, on the transport's thread. Not part of the supported API. */
 public interface PeerObserver {
     /** Ignores all events. */
     PeerObserver NONE = new PeerObserver() {};
+
+    /**
+     * The transport uses TLS. Called once, by the thread that starts it.
+     *
+     * @param expiry tells any thread when the certificates that are then in use expire
+     */
+    default void onEncrypted(Supplier<Instant> expiry) {}
 
     /** A frame was written. */
     default void onSent(long nodeId, long bytes) {}

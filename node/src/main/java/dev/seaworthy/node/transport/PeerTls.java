@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -57,6 +58,11 @@ final class PeerTls {
     /** See {@link PeerPortOptions#tlsOptional}. */
     boolean isOptional() {
         return optional;
+    }
+
+    /** See {@link ReloadedTls#chainExpiry}. */
+    Instant expiry() {
+        return contexts.chainExpiry();
     }
 
     SslHandler client(ByteBufAllocator alloc, HostPort to) {

@@ -7,6 +7,10 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +73,8 @@ public final class ReloadedTls<T> {
     /** Null if the files have no certificate. */
     private volatile X509Certificate inUse;
 
+    private volatile Instant chainExpiry;
+
     private ReloadedTls(TlsFiles files, Maker<T> maker) throws IOException {
         this.files = files;
         this.maker = maker;
@@ -86,7 +92,20 @@ public final class ReloadedTls<T> {
             LOG.warn("{}: it will be rejected", describeInvalid(certificate));
         }
         inUse = certificate;
+        chainExpiry = chainExpiry(parts);
         return made;
+    }
+
+    /** During a rotation, the authorities may hold an old and a new certificate of the issuer. One suffices. */
+    private static Instant chainExpiry(TlsParts parts) {
+        X500Principal issuer = parts.chain().get(parts.chain().size() - 1).getIssuerX500Principal();
+        Optional<Instant> ofAuthority = parts.authorities().stream()
+                .filter(it -> it.getSubjectX500Principal().equals(issuer))
+                .map(it -> it.getNotAfter().toInstant())
+                .max(Comparator.naturalOrder());
+        return Stream.concat(parts.chain().stream().map(it -> it.getNotAfter().toInstant()), ofAuthority.stream())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /**
@@ -138,6 +157,11 @@ public final class ReloadedTls<T> {
     /** When the certificate in the latest valid files expires; null if there is none. */
     public Instant expiry() {
         return inUse == null ? null : inUse.getNotAfter().toInstant();
+    }
+
+    /** The earliest expiry of that certificate, its intermediate certificates and its authority; null without one. */
+    public Instant chainExpiry() {
+        return chainExpiry;
     }
 
     /** Reads the files again. To be called periodically, always by the same thread. */

@@ -122,8 +122,8 @@ public final class GroupServer implements AutoCloseable {
                 .toList();
         try {
             Optional<ClientTls> tls = loadTls(wanted);
-            HostMetrics metrics = new HostMetrics(
-                    meters, () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
+            tls.ifPresent(it -> meters.addCertificate(it::expiry));
+            HostMetrics metrics = new HostMetrics(meters);
             events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
             host = startHost(wanted, identity);
             resources.add(host::stopNow);

@@ -237,13 +237,8 @@ public final class KvServer implements AutoCloseable {
     private OpsPages ops(ServiceOptions options, Optional<ClientTls> tls, Meters meters, long self) throws IOException {
         byte[] question = KvCodec.encodeQuery(new HashAt(0));
         MonitoredMember subject = new MonitoredMember(
-                self,
-                options.version(),
-                GrpcServices.ETCD_VERSION,
-                options.data(),
-                core::view,
-                question,
-                () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
+                self, options.version(), GrpcServices.ETCD_VERSION, options.data(), core::view, question);
+        tls.ifPresent(it -> meters.addCertificate(it::expiry));
         OpsPages opened =
                 OpsPages.open(options.ops(), tls.map(ClientTls::http), options.plaintextAnywhere(), meters, subject);
         resources.add(opened::close);

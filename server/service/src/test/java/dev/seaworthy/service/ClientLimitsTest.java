@@ -9,8 +9,6 @@ import dev.seaworthy.node.transport.HostPort;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -53,16 +51,6 @@ class ClientLimitsTest {
                         failure -> answers.add(failure.getMessage()));
     }
 
-    private static double metric(Servers servers, String name) {
-        return servers.server(1).metrics().collect().stream()
-                .filter(it -> it.getMetadata().getName().equals(name))
-                .flatMap(it -> it.getDataPoints().stream())
-                .mapToDouble(it -> it instanceof GaugeDataPointSnapshot gauge
-                        ? gauge.getValue()
-                        : ((CounterDataPointSnapshot) it).getValue())
-                .sum();
-    }
-
     @Test
     void oneConnectionCarriesMoreThanAThousandWatchersAndOtherCalls() throws Exception {
         try (Servers servers = start(ClientLimits.DEFAULT);
@@ -88,7 +76,7 @@ class ClientLimitsTest {
 
                 String refusal = answers.take();
                 assertTrue(refusal.contains("limit of 1 watch streams: raise max-watch-streams"), refusal);
-                assertTrue(metric(servers, "seaworthy_refused_watch_streams") >= 1);
+                assertTrue(Servers.metric(servers.server(1), "seaworthy_refused_watch_streams") >= 1);
                 got(second.getKVClient().put(bytes("k"), bytes("v")));
             }
             while (!answers.take().equals(CREATED)) {
@@ -108,9 +96,9 @@ class ClientLimitsTest {
                 assertEquals(-1, refused.getInputStream().read());
             }
 
-            assertEquals(1, metric(servers, "seaworthy_refused_connections"));
-            assertEquals(1, metric(servers, "seaworthy_client_connections"));
-            assertEquals(1, metric(servers, "seaworthy_client_connections_max"));
+            assertEquals(1, Servers.metric(servers.server(1), "seaworthy_refused_connections"));
+            assertEquals(1, Servers.metric(servers.server(1), "seaworthy_client_connections"));
+            assertEquals(1, Servers.metric(servers.server(1), "seaworthy_client_connections_max"));
         }
     }
 }

@@ -263,16 +263,46 @@ class GrpcEndpointsTest {
         Matcher expiry = Pattern.compile("\nseaworthy_certificate_expiry_timestamp_seconds (\\S+)\n")
                 .matcher(page.body());
         assertTrue(expiry.find(), page::body);
-        try (InputStream certificate = Files.newInputStream(ours.certificate())) {
-            X509Certificate own =
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(certificate);
-            assertEquals((double) own.getNotAfter().toInstant().getEpochSecond(), Double.parseDouble(expiry.group(1)));
-        }
+        assertEquals((double) expiryOf(ours), Double.parseDouble(expiry.group(1)));
         assertOnlyOurCertificateIsAnswered(metrics, "http/1.1");
         assertThrows(
                 IOException.class,
                 () -> get(metrics, TlsFiles.of(ours.certificate(), ours.key(), theirs.authorities())));
         assertThrows(IOException.class, () -> get(URI.create("http://" + servers.opsAddress(1) + "/livez"), ours));
+    }
+
+    @Test
+    void expiryMetricFollowsThePeerCertificateIfThatExpiresFirst(@TempDir Path other) throws Exception {
+        try (Servers one = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(ours), false, null, 0)) {
+            ServiceOptions usual = one.options(1, Optional.of(ours), HostPort.anyLoopback(), false);
+            ServiceOptions separate = new ServiceOptions(
+                    usual.data(),
+                    usual.listenPeer(),
+                    usual.listenClient(),
+                    usual.peers(),
+                    usual.clients(),
+                    Optional.of(expired),
+                    false,
+                    usual.requestTimeout(),
+                    usual.version(),
+                    Optional.empty(),
+                    false,
+                    "",
+                    Optional.of(usual.effectiveClientEndpoints()));
+            try (KvServer server = KvServer.start(separate)) {
+                assertEquals(
+                        (double) expiryOf(expired),
+                        Servers.metric(server, "seaworthy_certificate_expiry_timestamp_seconds"));
+            }
+        }
+    }
+
+    private static long expiryOf(TlsFiles files) throws Exception {
+        try (InputStream in = Files.newInputStream(files.certificate())) {
+            X509Certificate certificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return certificate.getNotAfter().toInstant().getEpochSecond();
+        }
     }
 
     @Test

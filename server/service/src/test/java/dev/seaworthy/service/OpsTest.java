@@ -232,6 +232,8 @@ class OpsTest {
         for (String positive : new String[] {
             "etcd_server_leader_changes_seen_total",
             "etcd_mvcc_db_total_size_in_bytes",
+            "etcd_debugging_mvcc_keys_total",
+            "etcd_debugging_mvcc_current_revision",
             "seaworthy_storage_directory_bytes",
             "etcd_server_id{server_id=\"" + leader + "\"}",
             "etcd_server_version{server_version=\"test\"}",
@@ -242,6 +244,10 @@ class OpsTest {
         }) {
             assertTrue(after.getOrDefault(positive, 0.0) > 0, positive + ": " + after);
         }
+        StatusResponse status = servers.maintenance(leader).status(StatusRequest.getDefaultInstance());
+        assertEquals(after.get("etcd_mvcc_db_total_size_in_bytes"), (double) status.getDbSize());
+        assertEquals(status.getDbSize(), status.getDbSizeInUse());
+        assertTrue(status.getDirectoryBytes() > 0);
         TreeMap<String, Double> follower = metrics(leader == 1 ? 2 : 1);
         assertEquals(0, follower.get("etcd_server_is_leader"));
         assertEquals(0, follower.get("seaworthy_raft_commit_duration_seconds_count"), "nobody measures it twice");

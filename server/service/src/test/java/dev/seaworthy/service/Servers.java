@@ -24,6 +24,8 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -187,6 +189,17 @@ final class Servers implements AutoCloseable {
                 .start();
         Files.writeString(marker, RuntimeMarker.SERVER);
         return started;
+    }
+
+    /** The sum of the series of a gauge, or of a counter without its suffix. */
+    static double metric(KvServer server, String name) {
+        return server.metrics().collect().stream()
+                .filter(it -> it.getMetadata().getName().equals(name))
+                .flatMap(it -> it.getDataPoints().stream())
+                .mapToDouble(it -> it instanceof GaugeDataPointSnapshot gauge
+                        ? gauge.getValue()
+                        : ((CounterDataPointSnapshot) it).getValue())
+                .sum();
     }
 
     KvServer server(long node) {

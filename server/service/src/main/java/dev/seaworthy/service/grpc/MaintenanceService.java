@@ -111,7 +111,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     private StatusResponse status(Outcome.Done<MaintenanceRequest.MemberStatus> done) {
         Status replica = done.value().replica();
         ReplicaCondition condition = done.value().condition();
-        long bytes = DiskUsage.bytes(data);
+        // Clients divide by it.
+        long bytes = Math.max(1, done.value().storeBytes());
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(calls.headers().at(done.value().provisional() ? 0 : done.revision()))
                 .setReplica(ReplicaMessages.details(replica, condition))
@@ -121,6 +122,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .setDbSize(bytes)
                 .setDbSizeInUse(bytes)
                 .setDbSizeQuota(StoreQuota.BYTES_MAX)
+                .setDirectoryBytes(DiskUsage.bytes(data))
                 .setLeader(replica.leaderId())
                 .setRaftTerm(replica.term())
                 .setDiskCondition(replica.disk().name().toLowerCase(Locale.ROOT))

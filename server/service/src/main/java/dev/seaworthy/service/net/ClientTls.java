@@ -76,9 +76,9 @@ public final class ClientTls {
         return ReloadedTls.load(files, ClientTls::client).latest();
     }
 
-    /** When the member's certificate expires. */
+    /** See {@link ReloadedTls#chainExpiry}. */
     public Instant expiry() {
-        return contexts.expiry();
+        return contexts.chainExpiry();
     }
 
     /** For the endpoint that serves clients, over HTTP/2 and HTTP/1.1. */

@@ -7,25 +7,22 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /** The metrics of a host of many groups. Their number does not depend on that of the groups. Thread-safe. */
 public final class HostMetrics {
     /** What {@link Meters} records beyond these concerns a single replica or the store. */
     private static final Pattern OF_HOSTS =
-            Pattern.compile(
-            "seaworthy_(host_.*|client_connections.*|refused_connections|durable_(?!synced_index).*)|grpc_server_.*");
+            Pattern.compile("grpc_server_.*"
+            + "|seaworthy_(host_.*|certificate_.*|client_connections.*|refused_connections|durable_(?!synced_index).*)");
 
     private final Meters meters;
-    private final LongSupplier certificateExpiry;
     private final Counter requests;
     private final Counter leaderChanges;
 
-    /** @param certificateExpiry supplies when the certificate expires, in seconds since 1970; 0 if there is none */
-    public HostMetrics(Meters meters, LongSupplier certificateExpiry) {
+    /** Adds the counters of a host to these meters. */
+    public HostMetrics(Meters meters) {
         this.meters = meters;
-        this.certificateExpiry = certificateExpiry;
         requests = meters.counter("seaworthy_host_requests_total", "Calls of clients, by outcome.", "outcome");
         leaderChanges = meters.counter(
                 "seaworthy_host_leader_changes_total", "New leaders that this host's replicas have learned of.");
@@ -57,11 +54,7 @@ public final class HostMetrics {
                 .gauge(
                         "seaworthy_host_answers",
                         "Whether the host runs, and answers requests for its status.",
-                        now != null)
-                .gauge(
-                        "seaworthy_certificate_expiry_timestamp_seconds",
-                        "When this host's certificate expires, in Unix time; 0 without TLS.",
-                        certificateExpiry.getAsLong());
+                        now != null);
         metrics.gauge("seaworthy_node_answers", "The same as seaworthy_host_answers.", now != null);
         if (now != null) {
             ConditionMetrics.add(metrics, health.stalled(), health.divergences());

@@ -17,9 +17,12 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Metrics that are recorded as events happen. Each member has its own, because one process may run several.
@@ -80,8 +83,26 @@ public final class Meters {
             "port",
             "reason"));
 
+    private final List<Supplier<Instant>> certificates = new CopyOnWriteArrayList<>();
     private volatile int watchStreams;
     private volatile int watches;
+
+    /** Creates the metrics of one member or host. */
+    public Meters() {
+        gauge(
+                "seaworthy_certificate_expiry_timestamp_seconds",
+                "When the first of the certificates for clients and peers, or of their issuers, expires, in Unix time;"
+                        + " 0 without TLS.",
+                () -> certificates.stream()
+                        .mapToLong(it -> it.get().getEpochSecond())
+                        .min()
+                        .orElse(0));
+    }
+
+    /** Adds a certificate, whose expiry any thread may ask for. */
+    public void addCertificate(Supplier<Instant> expiry) {
+        certificates.add(expiry);
+    }
 
     Histogram latencies(String name, String help, String... labels) {
         return Histogram.builder()

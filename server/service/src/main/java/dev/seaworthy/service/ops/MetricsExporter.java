@@ -66,17 +66,16 @@ final class MetricsExporter {
                         "Size of all files in the data directory.",
                         DiskUsage.bytes(subject.data()))
                 .gauge(
-                        "seaworthy_certificate_expiry_timestamp_seconds",
-                        "When this member's certificate expires, in Unix time; 0 without TLS.",
-                        subject.certificateExpiry().getAsLong())
-                .gauge(
                         "seaworthy_node_answers",
                         "Whether the replica runs, and answers requests for its status.",
                         now != null && now.running() && now.halt() == null)
                 .gauge("seaworthy_kv_revision", "The store's current revision.", store.revision())
                 .gauge("seaworthy_kv_compacted_revision", "Reads below this revision are refused.", store.compacted())
                 .gauge("seaworthy_kv_keys", "Number of keys.", store.size())
-                // etcd's names for these two end in _total, which the library allows to counters only.
+                .gauge("etcd_debugging_mvcc_current_revision", "The store's current revision.", store.revision())
+                .gauge("etcd_debugging_mvcc_compact_revision", "The last compacted revision.", store.compacted())
+                // etcd's names for these three end in _total, which the library allows to counters only.
+                .counter("etcd_debugging_mvcc_keys", "Number of keys.", store.size())
                 .counter("etcd_debugging_mvcc_watcher", "Number of watches at this member.", meters.watches())
                 .counter(
                         "etcd_debugging_mvcc_watch_stream",

@@ -5,9 +5,11 @@ import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** etcd's metrics of the traffic between members, by hexadecimal node id. Used only by the transport's thread. */
 final class PeerMeter implements PeerObserver {
@@ -22,9 +24,11 @@ final class PeerMeter implements PeerObserver {
             DistributionDataPoint roundTrips) {}
 
     private final Map<Long, Points> peers = new HashMap<>();
+    private final Meters meters;
     private final Function<Long, Points> create;
 
     PeerMeter(Meters meters) {
+        this.meters = meters;
         Counter sent = meters.counter("etcd_network_peer_sent_bytes_total", "Bytes sent to the peer.", "To");
         Counter received =
                 meters.counter("etcd_network_peer_received_bytes_total", "Bytes received from the peer.", "From");
@@ -44,6 +48,11 @@ final class PeerMeter implements PeerObserver {
 
     private Points of(long nodeId) {
         return peers.computeIfAbsent(peers.size() < PEERS_MAX || peers.containsKey(nodeId) ? nodeId : 0, create);
+    }
+
+    @Override
+    public void onEncrypted(Supplier<Instant> expiry) {
+        meters.addCertificate(expiry);
     }
 
     @Override
