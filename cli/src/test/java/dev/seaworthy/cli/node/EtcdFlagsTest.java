@@ -294,7 +294,7 @@ class EtcdFlagsTest {
                     --initial-cluster=a=http://h:1,b=https://i:1 | http and https are mixed
                     --initial-cluster=a=http://0.0.0.0:1,b=http://i:1 | cannot connect to http://0.0.0.0:1
                     --listen-peer-urls=http://h:1,https://i:1 | another scheme
-                    --listen-peer-urls=http://0.0.0.0:1 | set --initial-advertise-peer-urls
+                    --listen-peer-urls=http://0.0.0.0:1 --data-dir=DATA/new | set --initial-advertise-peer-urls
                     --listen-peer-urls=http://h:1 --initial-advertise-peer-urls=https://h:1 | another scheme
                     --listen-client-urls=unix://socket:1 | Unix sockets are not supported
                     --listen-client-urls=h:1 | --listen-client-urls: expected http://HOST:PORT

@@ -53,8 +53,9 @@ public final class MemberChannel {
         List<MemberChannel> members = new ArrayList<>();
         try {
             options.members().forEach(it -> members.add(connect(it, options.security(), login)));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             members.forEach(MemberChannel::close);
+            GrpcVersions.diagnose(e);
             throw e;
         }
         return List.copyOf(members);

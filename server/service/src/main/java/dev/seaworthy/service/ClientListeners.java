@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.GrpcProviders;
+import dev.seaworthy.client.GrpcVersions;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.ManagedChannel;
@@ -13,11 +14,20 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The gRPC servers of a member, one for each address on which it listens for clients. Thread-safe. */
 final class ClientListeners {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientListeners.class);
+
     private final List<Server> servers = new CopyOnWriteArrayList<>();
     private final List<HostPort> addresses = new CopyOnWriteArrayList<>();
+
+    ClientListeners() {
+        // A mixture may fail only later, on a thread of gRPC.
+        GrpcVersions.mismatch(getClass().getClassLoader()).ifPresent(LOG::warn);
+    }
 
     /** @throws IOException if the server cannot listen */
     void start(Server server, HostPort address) throws IOException {

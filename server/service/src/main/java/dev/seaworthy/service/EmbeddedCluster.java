@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Like {@link #start}, for members that serve only the key-value store. Give its clients the {@link #endpoints}. */
+    public static EmbeddedCluster startKeyValueStore(Path directory, int size) throws IOException {
+        return start(directory, size, (id, server) -> server.keyValueStore(ApiOptions.DEFAULT));
+    }
+
     private RaftServerBuilder builder(long nodeId) {
         RaftServerBuilder builder = RaftServer.builder()
                 .directory(directory(nodeId))
@@ -70,6 +76,13 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** The options with which a client reaches all members, also after their restarts. */
     public ConnectOptions connectOptions() {
         return nodes.connectOptions();
+    }
+
+    /** The client addresses of all members as URLs with the scheme {@code http}, as etcd's clients take them. */
+    public List<URI> endpoints() {
+        return nodes.clients.values().stream()
+                .map(address -> URI.create("http://" + address))
+                .toList();
     }
 
     /** Closes the server of a member, if it is running. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.GrpcVersions;
 import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
@@ -142,6 +143,7 @@ public final class GroupServer implements AutoCloseable {
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             listenerThread.close();
+            GrpcVersions.diagnose(e);
             throw e;
         }
         clientAddress = listeners.addresses().get(0);

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.GrpcVersions;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
@@ -68,6 +69,7 @@ public final class KvServer implements AutoCloseable {
      * Opens the data directory, joins the cluster, and serves clients.
      *
      * @throws IOException if the server cannot listen or the certificates cannot be read
+     * @throws IllegalStateException if gRPC fails because its modules have different versions
      * @throws dev.seaworthy.storage.StoreException if the directory cannot be opened or is damaged
      */
     public static KvServer start(ServiceOptions options) throws IOException {
@@ -179,6 +181,7 @@ public final class KvServer implements AutoCloseable {
                     core::records);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
+            GrpcVersions.diagnose(e);
             throw e;
         }
 

@@ -49,9 +49,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Configures and starts a {@link RaftServer}. The directory, the node id, the members and a state machine are required.
- * Addresses are {@code host:port}. A method throws {@link IllegalArgumentException} if its value is malformed or out of
- * range. Not thread-safe.
+ * Configures and starts a {@link RaftServer}. The directory, the node id, the members, and a state machine or the
+ * key-value store are required. Addresses are {@code host:port}. A method throws {@link IllegalArgumentException} if
+ * its value is malformed or out of range. Not thread-safe.
  */
 public final class RaftServerBuilder {
     private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
@@ -295,8 +295,8 @@ public final class RaftServerBuilder {
     }
 
     /**
-     * Also serves the key-value store, with etcd's API, at the {@link #clientAddress}. Start from
-     * {@link ApiOptions#DEFAULT}.
+     * Serves the key-value store, with etcd's API, at the {@link #clientAddress}, with or without a state machine.
+     * Start from {@link ApiOptions#DEFAULT}.
      */
     public RaftServerBuilder keyValueStore(ApiOptions options) {
         tuning = tuning.withApi(options);
@@ -366,8 +366,8 @@ public final class RaftServerBuilder {
                 "node " + nodeId + " is not among the members " + members.keySet()
                         + ": correct nodeId(id), or add its address to members(list)");
         require(
-                !machine.equals(UserMachine.NONE),
-                "a server needs a state machine: call stateMachine or durableStateMachine");
+                !machine.equals(UserMachine.NONE) || features.contains(ServerSetup.Feature.STORE),
+                "a server needs a state machine: call stateMachine, durableStateMachine or keyValueStore");
         require(
                 features.contains(ServerSetup.Feature.CLIENT_PORT) || !features.contains(ServerSetup.Feature.STORE),
                 "keyValueStore needs a port: call clientAddress");

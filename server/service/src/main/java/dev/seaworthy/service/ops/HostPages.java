@@ -82,5 +82,6 @@ public final class HostPages implements PageProvider, AutoCloseable {
             server.close();
         }
         scrapes.shutdownNow();
+        writer.close();
     }
 }

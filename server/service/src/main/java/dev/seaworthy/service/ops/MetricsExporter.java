@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes all metrics of a member. Thread-safe; takes as long as it takes to scan the data directory. */
-final class MetricsExporter {
+final class MetricsExporter implements AutoCloseable {
     private final MetricsWriter writer = new MetricsWriter();
     private final Meters meters;
     private final MonitoredMember subject;
@@ -37,6 +37,11 @@ final class MetricsExporter {
             all.addAll(NodeMetrics.of(now));
         }
         return all;
+    }
+
+    @Override
+    public void close() {
+        writer.close();
     }
 
     private List<MetricSnapshot> member(NodeStatus now) {

@@ -2,7 +2,15 @@ package dev.seaworthy.service.ops;
 
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
-import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmCompilationMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmNativeMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
+import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -13,12 +21,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes a page of metrics, with those of the process and its JVM. Thread-safe. */
-final class MetricsWriter {
+final class MetricsWriter implements AutoCloseable {
     private final ExpositionFormats formats = ExpositionFormats.init();
     private final PrometheusRegistry process = new PrometheusRegistry();
+    private final AllocationMeter allocations = new AllocationMeter(process);
 
     MetricsWriter() {
-        JvmMetrics.builder().register(process);
+        // JvmMetrics would add its own counter of allocations, and keep the registry forever.
+        JvmBufferPoolMetrics.builder().register(process);
+        JvmClassLoadingMetrics.builder().register(process);
+        JvmCompilationMetrics.builder().register(process);
+        JvmGarbageCollectorMetrics.builder().register(process);
+        JvmMemoryMetrics.builder().register(process);
+        JvmNativeMemoryMetrics.builder().register(process);
+        JvmRuntimeInfoMetric.builder().register(process);
+        JvmThreadsMetrics.builder().register(process);
+        ProcessMetrics.builder().register(process);
+    }
+
+    @Override
+    public void close() {
+        allocations.close();
     }
 
     /** @param accept the formats that the caller accepts */

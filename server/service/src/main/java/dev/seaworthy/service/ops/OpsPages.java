@@ -158,5 +158,6 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     public void close() {
         servers.forEach(OpsServer::close);
         scrapes.shutdownNow();
+        exposition.close();
     }
 }
