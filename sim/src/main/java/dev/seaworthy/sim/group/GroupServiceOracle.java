@@ -41,7 +41,7 @@ final class GroupServiceOracle implements ReplicaSet {
         this.cluster = cluster;
         this.group = group;
         world = cluster.world();
-        model = new ServiceModel(world, this);
+        model = ServiceModel.ofGroup(world, this);
         failover = new FailoverOracle(cluster, group);
     }
 

@@ -39,6 +39,9 @@ public final class ServiceModel {
     /** With fewer trailing entries, one burst of writes can make a healthy follower need a snapshot. */
     private static final int TRAILING_ENTRIES_MIN = 30;
 
+    /** A database with tiny batches may need a job for each entry, so it must do this many in an election timeout. */
+    private static final int DATABASE_JOBS_MIN = 100;
+
     /** A leader with these faults may stay, and then has to let the others serve. */
     private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
 
@@ -89,7 +92,19 @@ public final class ServiceModel {
 
     private long dueIndex;
 
-    public ServiceModel(World world, ReplicaSet replicas) {
+    /** Returns the model of a cluster of members, whose state machines may be on disk. */
+    public static ServiceModel ofMembers(World world, ReplicaSet replicas, boolean hasDatabases) {
+        boolean appliesQuickly =
+                !hasDatabases || DATABASE_JOBS_MIN * world.scenario().disk().readMeanNanos() <= world.timeoutNanos();
+        return new ServiceModel(world, replicas, isQuiet(world) && hasUsualWindows(world.scenario()) && appliesQuickly);
+    }
+
+    /** Returns the model of a group on hosts, which is always strict. */
+    public static ServiceModel ofGroup(World world, ReplicaSet replicas) {
+        return new ServiceModel(world, replicas, true);
+    }
+
+    private ServiceModel(World world, ReplicaSet replicas, boolean isStrict) {
         this.world = world;
         this.replicas = replicas;
         divergences = new DivergenceOracle(world, this);
@@ -98,15 +113,18 @@ public final class ServiceModel {
         obligations = new ObligationOracle(world, replicas);
         elections = new ElectionMonitor(world, this);
         progress = new ProgressMonitor(world, this);
-        isQuiet =
-                world.scenario().network().hasNoNoise() && world.scenario().progressUnitNanos() == world.timeoutNanos();
-        isStrict = world.scenario().hosts() != null || isQuiet && hasUsualWindows(world.scenario());
+        isQuiet = isQuiet(world);
+        this.isStrict = isStrict;
         followsSinceNanos = new long[world.scenario().nodes() + 1];
         Arrays.fill(followsSinceNanos, NEVER);
         closedNanos = new long[followsSinceNanos.length];
         disturbances = new long[followsSinceNanos.length];
         lostNanos = new long[followsSinceNanos.length];
         world.disturbances().onBegin(this::disturb);
+    }
+
+    private static boolean isQuiet(World world) {
+        return world.scenario().network().hasNoNoise() && world.scenario().progressUnitNanos() == world.timeoutNanos();
     }
 
     private static boolean hasUsualWindows(Scenario scenario) {
