@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.ApplicationRequest;
@@ -156,11 +157,7 @@ final class AvailabilityOracle {
                 && !mayBeFirstUse(call);
         if (cluster.judges(
                 Check.LATENCY_IS_LOW, isComparable ? null : "limits, noise, a database or the leader may be slow")) {
-            int change = tookNanos
-                            > MEANS_MAX * roundNanos
-                                    + (call.atLeader ? 0 : scenario.limits().commitDelayNanos())
-                    ? 1
-                    : -1;
+            int change = tookNanos > MEANS_MAX * roundNanos + (call.atLeader ? 0 : commitNoticeNanos()) ? 1 : -1;
             if (slowCalls.merge(call.form() + call.atLeader, change, (sum, next) -> Math.max(0, sum + next))
                     > SLOW_CALLS_MAX) {
                 call.report(
@@ -171,6 +168,12 @@ final class AvailabilityOracle {
                                 + roundNanos / 1_000 + " us");
             }
         }
+    }
+
+    /** How long a follower may wait to learn of a commit. Without a delay of its own, that is for the heartbeat. */
+    private long commitNoticeNanos() {
+        Limits limits = cluster.scenario().limits();
+        return limits.commitDelayNanos() > 0 ? limits.commitDelayNanos() : limits.heartbeatNanos();
     }
 
     private long capabilityWaitNanos(CallRecord<?> call) {
