@@ -1,9 +1,9 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.world.World;
-import java.util.Optional;
 
 /** The simulated cluster as the liveness oracle sees it. */
 final class ClusterSnapshot implements LivenessOracle.Snapshot {
@@ -54,31 +54,6 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
     }
 
     @Override
-    public String pendingRequest(int node) {
-        return world.outcomes().oldestPendingRequest(node);
-    }
-
-    @Override
-    public boolean halted(int node) {
-        return cluster.node(node).isUp() && cluster.node(node).core().isHalted();
-    }
-
-    @Override
-    public boolean recovering(int node) {
-        return cluster.oracles().isRecovering(node);
-    }
-
-    @Override
-    public long logEntries(int node) {
-        return cluster.oracles().logEntries(node);
-    }
-
-    @Override
-    public int snapshots(int node) {
-        return cluster.node(node).storage().blobs().count();
-    }
-
-    @Override
     public long operatorWaitsSince() {
         return cluster.operatorDriver().waitsSince();
     }
@@ -94,26 +69,20 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
     }
 
     @Override
-    public long appliedIndex(int node) {
-        return cluster.node(node).appliedIndex();
+    public LivenessOracle.NodeState node(int id) {
+        SimNode node = cluster.node(id);
+        return new LivenessOracle.NodeState(
+                node.appliedIndex(),
+                node.isUp() && node.core().isHalted(),
+                cluster.oracles().isRecovering(id),
+                world.outcomes().oldestPendingRequest(id),
+                cluster.oracles().logEntries(id),
+                world.machine(id).heldBudget(),
+                node.storage().blobs().count());
     }
 
     @Override
-    public long digestHigh(int node) {
-        return cluster.node(node).isUp()
-                ? cluster.node(node).process().stateDigest().high()
-                : 0;
-    }
-
-    @Override
-    public long digestLow(int node) {
-        return cluster.node(node).isUp()
-                ? cluster.node(node).process().stateDigest().low()
-                : 0;
-    }
-
-    @Override
-    public Optional<String> heldBudget(int node) {
-        return world.machine(node).heldBudget();
+    public StateDigest digest(int node) {
+        return cluster.node(node).isUp() ? cluster.node(node).process().stateDigest() : new StateDigest(0, 0);
     }
 }

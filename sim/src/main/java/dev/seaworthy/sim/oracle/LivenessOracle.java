@@ -1,8 +1,10 @@
 package dev.seaworthy.sim.oracle;
 
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Checks that after the heal the cluster comes to rest in bounded time: there is a leader, every client and the
@@ -59,6 +61,26 @@ public final class LivenessOracle {
     public record Bounds(
             int nodes, long electionTimeoutMaxNanos, long retryNanos, long healNanos, long logEntriesMax) {}
 
+    /**
+     * What the oracle sees of one machine.
+     *
+     * @param appliedIndex the index of the last entry that it has applied; 0 while it is down
+     * @param halted whether its process runs, but its replica has halted
+     * @param recovering whether it has not yet recovered what its disk lost
+     * @param pendingRequest a request whose outcome it has not reported yet; null if there is none
+     * @param logEntries how many entries its log has
+     * @param heldBudget describes a budget that is not back at zero; empty if all are
+     * @param snapshots how many snapshots are on its disk
+     */
+    public record NodeState(
+            long appliedIndex,
+            boolean halted,
+            boolean recovering,
+            String pendingRequest,
+            long logEntries,
+            Optional<String> heldBudget,
+            int snapshots) {}
+
     /** Creates the oracle of one run. */
     public LivenessOracle(Bounds bounds, ViolationSink sink) {
         this.sink = sink;
@@ -104,37 +126,13 @@ public final class LivenessOracle {
         /** Whether the machine, with its current disk, is a member of the committed configuration. */
         boolean mustRest(int node);
 
-        /** A request whose outcome the node has not reported yet; null if there is none. */
-        String pendingRequest(int node);
-
-        /** Describes a budget of the node that is not back at zero; empty if all are. */
-        default Optional<String> heldBudget(int node) {
-            return Optional.empty();
-        }
-
-        /** Whether the machine's process runs, but its replica has halted. */
-        boolean halted(int node);
-
-        /** Whether the machine has not yet recovered what its disk lost. */
-        boolean recovering(int node);
-
-        /** How many entries the node's log has. */
-        long logEntries(int node);
-
-        /** How many snapshots are on the machine's disk. */
-        int snapshots(int node);
-
         /** The highest index any replica has committed. */
         long committedIndex();
 
-        /** The index of the last entry that the node has applied; 0 while it is down. */
-        long appliedIndex(int node);
+        NodeState node(int node);
 
-        /** Upper half of the digest of the node's state machine. */
-        long digestHigh(int node);
-
-        /** Lower half of the digest of the node's state machine. */
-        long digestLow(int node);
+        /** The digest of the node's state machine. */
+        StateDigest digest(int node);
     }
 
     /**
@@ -151,12 +149,12 @@ public final class LivenessOracle {
             checkHalted(nowNanos, cluster);
             return false;
         }
-        int laggard = laggard(cluster);
-        agreedIndex = laggard == 0 ? cluster.committedIndex() : -1;
-        if (laggard != 0 && nowNanos - busyAt > convergenceWithinNanos) {
-            sink.report(LIVENESS, "LAGGARD", describeLaggard(nowNanos, laggard, cluster));
+        String lag = firstLag(cluster);
+        agreedIndex = lag == null ? cluster.committedIndex() : -1;
+        if (lag != null && nowNanos - busyAt > convergenceWithinNanos) {
+            sink.report(LIVENESS, "LAGGARD", millis(nowNanos - busyAt), " ms after the last answer, ", lag);
         }
-        return laggard == 0 && cluster.leader() != 0 && cluster.mustRest(cluster.leader());
+        return lag == null && cluster.leader() != 0 && cluster.mustRest(cluster.leader());
     }
 
     /** The cluster was at rest and is given new work: the time for equal states counts from now. */
@@ -167,7 +165,7 @@ public final class LivenessOracle {
     /** Clients can wait for every member, so the time for equal states might never begin. */
     private void checkHalted(long now, Snapshot cluster) {
         for (int node = 1; node <= cluster.nodes() && now - healNanos > convergenceWithinNanos; node++) {
-            if (cluster.mustRest(node) && cluster.halted(node)) {
+            if (cluster.mustRest(node) && cluster.node(node).halted()) {
                 sink.report(
                         LIVENESS,
                         "HALTED_MEMBER",
@@ -222,66 +220,48 @@ public final class LivenessOracle {
         }
     }
 
-    private int laggard(Snapshot cluster) {
-        int first = firstMember(cluster);
-        for (int node = first; node <= cluster.nodes(); node++) {
-            if (cluster.mustRest(node) && !isAtRest(cluster, first, node)) {
-                return node;
+    /** Says why the first member that is not at rest is not; null if all are. */
+    private String firstLag(Snapshot cluster) {
+        int[] members = IntStream.rangeClosed(1, cluster.nodes())
+                .filter(cluster::mustRest)
+                .toArray();
+        for (int node : members) {
+            String lag = lagOf(cluster, members[0], node);
+            if (lag != null) {
+                return lag;
             }
         }
-        return 0;
+        return null;
     }
 
-    private boolean isAtRest(Snapshot cluster, int first, int node) {
-        return cluster.appliedIndex(node) >= cluster.committedIndex()
-                && !cluster.recovering(node)
-                && cluster.pendingRequest(node) == null
-                && cluster.logEntries(node) <= logEntriesMax
-                && cluster.heldBudget(node).isEmpty()
-                && cluster.snapshots(node) <= 1
-                && (cluster.committedIndex() == agreedIndex || isSameState(cluster, first, node));
-    }
-
-    private static int firstMember(Snapshot cluster) {
-        int first = 1;
-        while (first < cluster.nodes() && !cluster.mustRest(first)) {
-            first++;
+    private String lagOf(Snapshot cluster, int first, int node) {
+        NodeState state = cluster.node(node);
+        if (state.appliedIndex() < cluster.committedIndex()) {
+            return "n" + node + " has applied only index " + state.appliedIndex() + " of " + cluster.committedIndex();
         }
-        return first;
-    }
-
-    private static boolean isSameState(Snapshot cluster, int a, int b) {
-        return cluster.appliedIndex(a) == cluster.appliedIndex(b)
-                && cluster.digestHigh(a) == cluster.digestHigh(b)
-                && cluster.digestLow(a) == cluster.digestLow(b);
-    }
-
-    private String describeLaggard(long now, int node, Snapshot cluster) {
-        String since = millis(now - busyAt) + " ms after the last answer, ";
-        if (cluster.appliedIndex(node) < cluster.committedIndex()) {
-            return since + "n" + node + " has applied only index " + cluster.appliedIndex(node) + " of "
-                    + cluster.committedIndex();
+        if (state.recovering()) {
+            return "n" + node + " has not recovered the entries that its disk lost";
         }
-        if (cluster.recovering(node)) {
-            return since + "n" + node + " has not recovered the entries that its disk lost";
+        if (state.pendingRequest() != null) {
+            return "n" + node + " has not reported the outcome of " + state.pendingRequest();
         }
-        if (cluster.pendingRequest(node) != null) {
-            return since + "n" + node + " has not reported the outcome of " + cluster.pendingRequest(node);
+        if (state.logEntries() > logEntriesMax) {
+            return "the log of n" + node + " has " + state.logEntries() + " entries, more than the " + logEntriesMax
+                    + " that snapshots should leave";
         }
-        if (cluster.logEntries(node) > logEntriesMax) {
-            return since + "the log of n" + node + " has " + cluster.logEntries(node) + " entries, more than the "
-                    + logEntriesMax + " that snapshots should leave";
+        if (state.heldBudget().isPresent()) {
+            return state.heldBudget().get();
         }
-        if (cluster.heldBudget(node).isPresent()) {
-            return since + cluster.heldBudget(node).get();
+        if (state.snapshots() > 1) {
+            return "n" + node + " has " + state.snapshots() + " snapshots on its disk, but needs only one";
         }
-        if (cluster.snapshots(node) > 1) {
-            return since + "n" + node + " has " + cluster.snapshots(node)
-                    + " snapshots on its disk, but needs only one";
-        }
-        int first = firstMember(cluster);
-        return since + "the states of n" + first + " and n" + node + " differ, at indexes "
-                + cluster.appliedIndex(first) + " and " + cluster.appliedIndex(node);
+        long firstIndex = cluster.node(first).appliedIndex();
+        boolean agrees = cluster.committedIndex() == agreedIndex
+                || firstIndex == state.appliedIndex() && cluster.digest(first).equals(cluster.digest(node));
+        return agrees
+                ? null
+                : "the states of n" + first + " and n" + node + " differ, at indexes " + firstIndex + " and "
+                        + state.appliedIndex();
     }
 
     private static long millis(long nanos) {

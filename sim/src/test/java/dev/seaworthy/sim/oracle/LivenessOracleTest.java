@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LivenessOracleTest {
@@ -251,48 +253,25 @@ class LivenessOracleTest {
         }
 
         @Override
-        public String pendingRequest(int node) {
-            return pendingRequest[node];
-        }
-
-        @Override
-        public int snapshots(int node) {
-            return snapshots[node];
-        }
-
-        @Override
-        public boolean halted(int node) {
-            return node == halted;
-        }
-
-        @Override
-        public boolean recovering(int node) {
-            return recovering[node];
-        }
-
-        @Override
-        public long logEntries(int node) {
-            return logEntries[node];
-        }
-
-        @Override
         public long committedIndex() {
             return 5;
         }
 
         @Override
-        public long appliedIndex(int node) {
-            return applied[node];
+        public LivenessOracle.NodeState node(int node) {
+            return new LivenessOracle.NodeState(
+                    applied[node],
+                    node == halted,
+                    recovering[node],
+                    pendingRequest[node],
+                    logEntries[node],
+                    Optional.empty(),
+                    snapshots[node]);
         }
 
         @Override
-        public long digestHigh(int node) {
-            return digest[node];
-        }
-
-        @Override
-        public long digestLow(int node) {
-            return 1;
+        public StateDigest digest(int node) {
+            return new StateDigest(digest[node], 1);
         }
     }
 }
