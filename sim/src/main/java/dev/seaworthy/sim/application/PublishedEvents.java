@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.application;
 
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.EventLog.Event;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayList;
@@ -32,15 +33,21 @@ public final class PublishedEvents {
         return published.size() + 1L;
     }
 
-    /** A subscription from now, which was requested while {@link #next} was {@code least}, begins at {@code from}. */
-    public void started(int client, long least, long from) {
-        if (from < least || from > next()) {
-            report("WRONG_START", client, "begins at event " + from + ", although the next one was " + least);
+    /**
+     * A subscriber has got a page of events, and goes on at its end.
+     *
+     * @param position the sequence number that it has asked for; 0 for the events from now on
+     * @param least the number of the next event when it asked, before which such a subscription must not begin
+     */
+    public void onPage(int client, String topic, long position, long least, EventLog.Page page) {
+        long to = page.next();
+        if (position == 0 && (to < least || to > next())) {
+            report("WRONG_START", client, "begins at event " + to + ", although the next one was " + least);
         }
+        delivered(client, topic, position == 0 ? to : position, to, page.events());
     }
 
-    /** A subscriber has advanced from one sequence number to another with these events. */
-    public void delivered(int client, String topic, long from, long to, List<Event> events) {
+    private void delivered(int client, String topic, long from, long to, List<Event> events) {
         if (to < from || to > next()) {
             report("WRONG_POSITION", client, "moves from event " + from + " to " + to + " of " + published.size());
             return;

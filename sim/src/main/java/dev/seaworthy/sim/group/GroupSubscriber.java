@@ -68,11 +68,7 @@ final class GroupSubscriber {
     private void onOutcome(RequestOutcome outcome, long least) {
         if (outcome instanceof RequestOutcome.Returned returned) {
             EventLog.Page page = (EventLog.Page) ((StoreReply.EventPage) returned.value()).events();
-            if (position == 0) {
-                events.started(id, least, page.next());
-                position = page.next();
-            }
-            events.delivered(id, topic, position, page.next(), page.events());
+            events.onPage(id, topic, position, least, page);
             position = page.next();
             world.after(draws.percent(30) ? draws.between(0, world.timeoutNanos()) : 0, this::requestPage);
         } else if (outcome instanceof RequestOutcome.EventsMissed && mayBeDiscarded()) {

@@ -32,7 +32,6 @@ final class Channel {
     /** A call that may still be waiting for its login. */
     static final class Attempt {
         private RemoteCall<?> call;
-        private Connection connection;
 
         /** The call itself, once it has been sent. */
         RemoteCall<?> call() {
@@ -116,7 +115,7 @@ final class Channel {
             Call<Void> call = call(node, kind, Call.NO_TIMEOUT, requiresLeader);
             RemoteCall<Void> sent = transmit(operation, node, attempt, call, listener);
             int watcher = operation.client == 0 ? (int) operation.number : 0;
-            opener.accept(new RemoteWatchStream(attempt.connection, sent, watcher, listener::onReply));
+            opener.accept(new RemoteWatchStream(connections[node], sent, watcher, listener::onReply));
         });
         return attempt;
     }
@@ -146,7 +145,6 @@ final class Channel {
             Operation operation, int node, Attempt attempt, Call<R> call, ResponseListener<R> listener) {
         RemoteCall<R> sent = RemoteCall.send(connections[node], operation.nextAttempt(), call, listener);
         attempt.call = sent;
-        attempt.connection = connections[node];
         return sent;
     }
 

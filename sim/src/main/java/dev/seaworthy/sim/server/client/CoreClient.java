@@ -262,13 +262,7 @@ final class CoreClient implements ClientLibrary {
             transport.cancel(cancel.attempt());
         } else if (effect instanceof ClientEffect.Complete it) {
             handler = requests.remove(it.request());
-        } else if (effect instanceof ClientEffect.WatchStarted it) {
-            handler = requests.get(it.request());
-        } else if (effect instanceof ClientEffect.WatchEvents it) {
-            handler = requests.get(it.request());
-        } else if (effect instanceof ClientEffect.LeaseGranted it) {
-            handler = requests.get(it.request());
-        } else if (effect instanceof ClientEffect.LockAcquired it) {
+        } else if (effect instanceof ClientEffect.Notification it) {
             handler = requests.get(it.request());
         }
         if (handler != null) {

@@ -76,12 +76,7 @@ final class Subscriber {
             world.report(EventOracle.EVENTS, "CLUSTER_CHANGE_IGNORED", "a subscription continues in another cluster");
         }
         clusterId = page.clusterId();
-        if (position == 0) {
-            oracle.history().started(operation.client, least, page.next());
-            position = page.next();
-        }
-        oracle.history()
-                .delivered(operation.client, topic, position, page.next(), ((EventLog.Page) page.events()).events());
+        oracle.history().onPage(operation.client, topic, position, least, (EventLog.Page) page.events());
         position = page.next();
         if (operation.draws.percent(RENEWAL_PERCENT)) {
             subscribe(operation.draws.between(0, oracle.history().next()));
