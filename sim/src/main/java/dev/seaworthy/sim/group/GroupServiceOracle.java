@@ -202,7 +202,7 @@ final class GroupServiceOracle implements ReplicaSet {
 
     @Override
     public void report(FailureSignature failure, Object... story) {
-        group.report(failure.property(), failure.culprit(), story);
+        group.report(failure, story);
     }
 
     @Override

@@ -67,7 +67,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     @Override
     public void report(FailureSignature failure, Object... story) {
         if (judgesCause(failure)) {
-            world.report(failure.property(), failure.culprit(), story);
+            world.report(failure, story);
         }
     }
 

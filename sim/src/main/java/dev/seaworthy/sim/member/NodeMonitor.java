@@ -51,7 +51,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** Null without a server, or if the release takes no snapshots. */
     private SnapshotDemandOracle snapshotDemand;
 
-    /** Null if the release takes no snapshots, or if causes are not judged. */
+    /** Its reports are discarded if the release takes no snapshots, or if causes are not judged. */
     private SnapshotScheduleOracle snapshotSchedule;
 
     private boolean rare;
@@ -74,9 +74,11 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
         boolean serves = cluster.served() != null;
         snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(cluster.served(), node.id()) : null;
-        snapshotSchedule = takesSnapshots && cluster.judgesCauses()
-                ? new SnapshotScheduleOracle(replica, node.id(), this::snapshotRequestsMax, world)
-                : null;
+        snapshotSchedule = new SnapshotScheduleOracle(
+                replica,
+                node.id(),
+                this::snapshotRequestsMax,
+                takesSnapshots && cluster.judgesCauses() ? world : ignored -> {});
         if (InitialMembersDigest.differ(
                 InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders()))) {
             // The transport would refuse all connections of this member.
@@ -206,9 +208,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A snapshot of the replica's own is durable. */
     void snapshotSaved(SnapshotMeta snapshot) {
-        if (snapshotSchedule != null) {
-            snapshotSchedule.saved(snapshot.bytes());
-        }
+        snapshotSchedule.saved(snapshot.bytes());
         if (snapshotDemand != null) {
             snapshotDemand.saved();
         }
@@ -217,9 +217,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A snapshot from the leader has made the replica's own obsolete. */
     void snapshotCancelled() {
-        if (snapshotSchedule != null) {
-            snapshotSchedule.cancelled();
-        }
+        snapshotSchedule.cancelled();
         if (snapshotDemand != null) {
             snapshotDemand.saved();
         }
@@ -230,7 +228,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         if (++turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node.id(), node.core(), world);
         }
-        if (snapshotSchedule != null && !node.core().isHalted()) {
+        if (!node.core().isHalted()) {
             snapshotSchedule.ran();
         }
         if (snapshotDemand != null && !node.core().isHalted()) {
@@ -261,9 +259,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** No snapshot of the old state is due any more, although the new one may not be loaded yet. */
     private void installed(SnapshotMeta snapshot) {
-        if (snapshotSchedule != null) {
-            snapshotSchedule.restored(snapshot.bytes());
-        }
+        snapshotSchedule.restored(snapshot.bytes());
         if (snapshotDemand != null) {
             snapshotDemand.installed();
         }
@@ -312,9 +308,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onSnapshotCaptured(EntryId last) {
 
-        if (snapshotSchedule != null) {
-            snapshotSchedule.captured();
-        }
+        snapshotSchedule.captured();
         if (snapshotDemand != null) {
             snapshotDemand.captured();
         }
@@ -324,9 +318,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
-        if (snapshotSchedule != null) {
-            snapshotSchedule.restored(snapshot.bytes());
-        }
+        snapshotSchedule.restored(snapshot.bytes());
         if (snapshotDemand != null) {
             snapshotDemand.restored(node.process().server().store());
         }
@@ -344,11 +336,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
                     .appliedOnDisk(node.id(), entry.index(), cluster.oracles().committedIndex(), world.now());
         }
         reportSessions();
-        if (snapshotSchedule != null) {
-            snapshotSchedule.applied(
-                    entry,
-                    node.application() == null ? null : node.application().recorded());
-        }
+        snapshotSchedule.applied(
+                entry, node.application() == null ? null : node.application().recorded());
         if (snapshotDemand != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());
         }

@@ -263,8 +263,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     private void requireExcuse(SnapshotMeta snapshot) {
         if (!excused && cluster.judgesCause(UNSOUND)) {
             world.report(
-                    UNSOUND.property(),
-                    UNSOUND.culprit(),
+                    UNSOUND,
                     node.place(),
                     " cannot use the snapshot of index " + snapshot.last().index() + ", although no fault affected it");
         }

@@ -46,8 +46,7 @@ final class RequestOracle {
                 && !served
                 && cluster.judgesCause(NOT_SERVED)) {
             world.report(
-                    NOT_SERVED.property(),
-                    NOT_SERVED.culprit(),
+                    NOT_SERVED,
                     "c" + request.client() + "." + request.operation() + " has ended at ",
                     Sentence.node(node.id()),
                     " after " + tookNanos / 1_000_000 + " ms, although a majority is healthy: ",

@@ -20,21 +20,14 @@ public final class HealthOracle {
 
     /** The process serves, so it must pass all probes. */
     public static void requireHealthy(int node, ProcessHealth health, ViolationSink sink) {
-        trouble(health)
-                .ifPresent(it -> sink.report(
-                        FALSE_ALARM.property(),
-                        FALSE_ALARM.culprit(),
-                        Sentence.node(node),
-                        " serves, but reports: ",
-                        it));
+        trouble(health).ifPresent(it -> sink.report(FALSE_ALARM, Sentence.node(node), " serves, but reports: ", it));
     }
 
     /** A restart would not help the process, so it must pass its liveness probe. */
     public static void requireLive(int node, ProcessHealth health, ViolationSink sink) {
         if (!health.liveness().isPassed()) {
             sink.report(
-                    FALSE_ALARM.property(),
-                    FALSE_ALARM.culprit(),
+                    FALSE_ALARM,
                     Sentence.node(node),
                     " asks for a restart that cannot help: ",
                     health.liveness().trouble());
@@ -44,12 +37,7 @@ public final class HealthOracle {
     /** The process cannot serve, for the given reason, so it must not be ready. */
     public static void requireUnready(int node, ProcessHealth health, String reason, ViolationSink sink) {
         if (objection(health).isEmpty()) {
-            sink.report(
-                    FALSELY_READY.property(),
-                    FALSELY_READY.culprit(),
-                    Sentence.node(node),
-                    " is ready, although ",
-                    reason);
+            sink.report(FALSELY_READY, Sentence.node(node), " is ready, although ", reason);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.oracle.ghost;
 
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.scenario.FailureSignature;
 
 /** Receives the properties that a run breaks. */
 public interface ViolationSink {
@@ -19,6 +20,10 @@ public interface ViolationSink {
      */
     default void report(String property, String code, Object... story) {
         found(new Violated(property, code, Sentence.of(story), null));
+    }
+
+    default void report(FailureSignature failure, Object... story) {
+        report(failure.property(), failure.culprit(), story);
     }
 
     /**
