@@ -15,7 +15,6 @@ import dev.seaworthy.checker.Witness;
 import dev.seaworthy.checker.WitnessChecker;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
-import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -274,29 +273,19 @@ public final class HistoryRecorder {
         }
     }
 
-    /** The command at this index, which is about to be executed, has this cluster time. */
-    public void timed(long index, long timeNanos) {
-        specification.timed(index, timeNanos);
-    }
-
     /**
      * A timer fires for the first time. Its operation begins and ends at once.
      *
      * @param numbered returns the operation with a given number, or null if the timer has none
      */
     public void timerFired(long index, long timeNanos, LongFunction<ClientOperation> numbered) {
-        timed(index, timeNanos);
+        specification.timed(index, timeNanos);
         ClientOperation operation = numbered.apply(timers++);
         if (operation != null) {
             complete(invoked(TIMER_PROCESS, operation), Outcome.OK);
             executedBy(index, operation.client(), operation.number());
             specification.executed(index, operation.client(), operation.number(), operation.encode(), new byte[0]);
         }
-    }
-
-    /** See {@link Specification#called}. */
-    public void called(HandlerCall call) {
-        specification.called(call);
     }
 
     /** Whether the history is searched even if its witness holds. */

@@ -232,11 +232,7 @@ public final class SimDisk {
         byte[] value = pairs.get(key).clone();
         flipBit(value, what);
         set(new WriteBatch.Change(key, value));
-        deferToBackingStore(new WriteBatch.Change(key, value));
-    }
-
-    private void deferToBackingStore(WriteBatch.Change change) {
-        deferredChanges.changes().add(change);
+        deferredChanges.changes().add(new WriteBatch.Change(key, value));
     }
 
     /** Goes on without the real store, which cannot go back in time. The power must be off. */
@@ -308,7 +304,7 @@ public final class SimDisk {
                 if (!Arrays.equals(set(before), before.value())) {
                     changed.add(before.key());
                 }
-                deferToBackingStore(before);
+                deferredChanges.changes().add(before);
             } else {
                 List<WriteBatch.Change> replaced = undoLog.get(later).replaced;
                 replaced.set(undoLog.get(later).find(before.key()), before);

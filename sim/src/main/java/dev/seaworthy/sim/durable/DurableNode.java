@@ -310,7 +310,7 @@ public final class DurableNode {
 
     /** Whether files of one of its own checkpoints exist. */
     public boolean hasCheckpoint() {
-        return disk.hasCheckpoint();
+        return Workspace.hasCheckpoint(disk.files());
     }
 
     /** Closes the database if it is open, or reports a violation. */

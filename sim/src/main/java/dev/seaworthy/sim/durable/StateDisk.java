@@ -139,8 +139,4 @@ final class StateDisk implements StateDirectory.Syncer {
         durable = state.durable();
         endInstall();
     }
-
-    boolean hasCheckpoint() {
-        return Workspace.hasCheckpoint(files);
-    }
 }

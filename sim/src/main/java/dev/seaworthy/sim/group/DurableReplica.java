@@ -8,7 +8,6 @@ import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -113,14 +112,6 @@ final class DurableReplica implements NodeHost {
             database.end(powerFails, machine.draws);
             application = null;
         }
-    }
-
-    void loseFiles(DrawSequence draws) {
-        database.loseFiles(draws);
-    }
-
-    void close() {
-        database.close();
     }
 
     @Override

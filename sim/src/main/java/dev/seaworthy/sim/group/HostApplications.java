@@ -114,7 +114,7 @@ final class HostApplications implements GroupApplication.Factory {
 
     @Override
     public void close() {
-        databases.values().forEach(DurableReplica::close);
+        databases.values().forEach(replica -> replica.database.close());
     }
 
     void onProcessEnded(boolean powerFails) {
@@ -122,6 +122,6 @@ final class HostApplications implements GroupApplication.Factory {
     }
 
     void loseFiles(DrawSequence draws) {
-        databases.values().forEach(database -> database.loseFiles(draws));
+        databases.values().forEach(replica -> replica.database.loseFiles(draws));
     }
 }

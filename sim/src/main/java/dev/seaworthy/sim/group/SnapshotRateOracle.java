@@ -68,7 +68,7 @@ final class SnapshotRateOracle {
             if (type == ExtensionMessage.BLOCK_REPLY) {
                 // A block that the receiver has already is progress, too, although it has no content.
                 group.service.model.monitor().onChunk((int) frame.to().nodeId());
-                checkRate(body.length - BLOCK_HEADER_BYTES);
+                onSent(body.length - BLOCK_HEADER_BYTES);
             } else if (type == ExtensionMessage.MANIFEST_REPLY) {
                 Manifest manifest =
                         Manifest.read(new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
@@ -97,10 +97,6 @@ final class SnapshotRateOracle {
     }
 
     void onSent(int bytes) {
-        checkRate(bytes);
-    }
-
-    private void checkRate(int bytes) {
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.

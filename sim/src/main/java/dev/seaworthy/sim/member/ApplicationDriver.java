@@ -171,7 +171,7 @@ final class ApplicationDriver {
                                 number -> cluster.subject().timerOperation(call.timerId(), number));
             }
             world.probes().onCalled(call.callback());
-            cluster.recorder().called(call);
+            cluster.recorder().specification().called(call);
             call.events().forEach(event -> clients.onEvent(event.topic(), HandlerCall.bytes(event.payload())));
         }
     }
@@ -184,7 +184,8 @@ final class ApplicationDriver {
             return;
         }
         for (SimNode node : cluster.nodes()) {
-            if (!node.application().runsPreviousCode() || node.application().supportedVersion() >= upgrade.version()) {
+            if (!node.application().runsPreviousCode()
+                    || node.application().hosted().supportedVersion() >= upgrade.version()) {
                 continue;
             }
             if (leader.configuration().contains(node.member())) {
@@ -255,7 +256,7 @@ final class ApplicationDriver {
         long present = cluster.nodes().stream()
                 .filter(node -> cluster.oracles().isMember(node.id()))
                 .count();
-        return log.view().version() < node(1).supportedVersion()
+        return log.view().version() < node(1).hosted().supportedVersion()
                 && present
                         == cluster.oracles().committedConfiguration().members().size();
     }

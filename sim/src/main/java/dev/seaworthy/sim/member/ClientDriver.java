@@ -127,7 +127,7 @@ final class ClientDriver implements ClientWorld {
                 if (node.isLeader()) {
                     cluster.onEvent(TriggerEvent.READ_STARTED, node.id());
                 }
-                read(node, request, pending);
+                node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
             }
             case LOCAL_READ ->
                 node.replica()
@@ -169,10 +169,6 @@ final class ClientDriver implements ClientWorld {
                         && Arrays.equals(StampedCommand.decode(entry.payload()).command(), request.body())
                 ? entry.term()
                 : 0;
-    }
-
-    private void read(SimNode node, ClientRequest request, Pending pending) {
-        node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
     }
 
     private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {

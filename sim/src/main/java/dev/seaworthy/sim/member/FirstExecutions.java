@@ -49,7 +49,7 @@ record FirstExecutions(MemberCluster cluster, SimNode node) {
         if (cluster.world().scenario().sessions() == null) {
             ClientRequest request = cluster.proposals().of(entry);
             reportExecuted(request.client(), request.operation(), entry.index());
-            cluster.recorder().timed(entry.index(), entry.timeNanos());
+            cluster.recorder().specification().timed(entry.index(), entry.timeNanos());
             cluster.recorder().executed(entry.index(), request, result);
         } else if (node.process().machine().lastExecuted() == entry.index()
                 && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
@@ -62,7 +62,7 @@ record FirstExecutions(MemberCluster cluster, SimNode node) {
         cluster.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
         int client = cluster.recorder().executed(entry.index(), command.clientId(), command.sequence());
         reportExecuted(client, cluster.recorder().operationOf(command.clientId(), command.sequence()), entry.index());
-        cluster.recorder().timed(entry.index(), entry.timeNanos());
+        cluster.recorder().specification().timed(entry.index(), entry.timeNanos());
         cluster.recorder().carriedOut(entry.index(), command, result);
     }
 

@@ -110,17 +110,8 @@ final class NodeApplication implements NodeHost {
         return database;
     }
 
-    boolean isDurable() {
-        return database != null;
-    }
-
     boolean runsPreviousCode() {
         return previousCode;
-    }
-
-    /** That of the newest process. */
-    int supportedVersion() {
-        return hosted.supportedVersion();
     }
 
     /** The next process runs the newest code. */

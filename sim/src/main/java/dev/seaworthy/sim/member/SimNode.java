@@ -95,7 +95,7 @@ final class SimNode implements Node {
     }
 
     boolean hasDatabase() {
-        return application() != null && application().isDurable();
+        return application() != null && application().database() != null;
     }
 
     boolean isNewest() {

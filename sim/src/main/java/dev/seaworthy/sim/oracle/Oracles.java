@@ -391,11 +391,6 @@ public final class Oracles {
         return commits.last();
     }
 
-    /** The term of that entry; 0 if nothing is committed. */
-    public long committedTerm() {
-        return committedIndex() == 0 ? 0 : ghost.tree().term(commits.at(committedIndex()));
-    }
-
     /** The entry at an index from 1 to {@link #committedIndex}. */
     public LogEntry committedEntry(long index) {
         return ghost.tree().entry(commits.at(index));

@@ -2,7 +2,6 @@ package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
-import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -59,11 +58,6 @@ public record HostSpec(
             throw new IllegalArgumentException(
                     "wakeNanos, fragileHost and restNanos are at least 0, and packBytesMax is 0 to " + PACK_BYTES_MAX);
         }
-    }
-
-    /** The same with other steps. */
-    public HostSpec withSteps(List<HostStep> other) {
-        return new RecordDraft<>(this).set("steps", other).build();
     }
 
     /**

@@ -379,14 +379,14 @@ public final class ScenarioGenerator {
     }
 
     private void addFaults(FaultPlan plan) {
+        Dice acting = randomFor(Dice.Part.ACTIONS);
+        TimedActions actions = new TimedActions(acting, plan);
         if (hazards.briefKinds().isEmpty()) {
-            addActionsAlone(plan);
+            actions.add(acting.between(2, 8));
             return;
         }
         Dice random = randomFor(Dice.Part.TIMED_FAULTS);
-        Dice acting = randomFor(Dice.Part.ACTIONS);
         TimedFaults timed = new TimedFaults(random, plan);
-        TimedActions actions = new TimedActions(acting, plan);
         Dice triggers = randomFor(Dice.Part.TRIGGERED_FAULTS);
         templates.forEach(template -> template.add(triggers, plan));
         switch (profile) {
@@ -439,12 +439,6 @@ public final class ScenarioGenerator {
             case CALM, CORPUS, DURABLE, GROUPS, CANARY ->
                 throw new IllegalStateException(profile + " has no faults of its own");
         }
-    }
-
-    /** Adds operator actions to a scenario in which no fault may strike. */
-    private void addActionsAlone(FaultPlan plan) {
-        Dice acting = randomFor(Dice.Part.ACTIONS);
-        new TimedActions(acting, plan).add(acting.between(2, 8));
     }
 
     /** Restarts machines of an older release with the newest, one after the other; some not before the heal. */

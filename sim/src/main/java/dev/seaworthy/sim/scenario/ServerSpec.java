@@ -174,14 +174,6 @@ public record ServerSpec(
         return clusterIdChangeNanos != null && nowNanos >= clusterIdChangeNanos;
     }
 
-    /** The same with other limits. */
-    public ServerSpec with(ServerLimits server, WatchLimits watches) {
-        return new RecordDraft<>(this)
-                .set("limits", server)
-                .set("watchLimits", watches)
-                .build();
-    }
-
     ServerSpec with(ApplicationSpec features, StressSpec load) {
         return new RecordDraft<>(this)
                 .set("application", features)

@@ -200,7 +200,7 @@ public final class SimServer {
     /** The process is gone, and with it its connections. */
     public void end() {
         ended = true;
-        oracle.processEnded();
+        world.oracles().processEnded(node);
         List.copyOf(connections).forEach(Connection::reset);
     }
 

@@ -32,19 +32,13 @@ public final class TriggerRegistry {
         }
     }
 
-    public TriggerRegistry() {
-        for (TriggerEvent event : TriggerEvent.values()) {
-            byEvent.put(event, new ArrayList<>());
-        }
-    }
-
     public void add(Trigger trigger, int number) {
-        byEvent.get(trigger.event()).add(new PendingTrigger(trigger, number));
+        byEvent.computeIfAbsent(trigger.event(), first -> new ArrayList<>()).add(new PendingTrigger(trigger, number));
     }
 
     /** An event has happened at a node. */
     public void onEvent(TriggerEvent event, int node, Listener listener) {
-        List<PendingTrigger> waiting = byEvent.get(event);
+        List<PendingTrigger> waiting = byEvent.getOrDefault(event, List.of());
         for (int i = 0; i < waiting.size(); i++) {
             PendingTrigger one = waiting.get(i);
             if ((one.trigger.node() == 0 || one.trigger.node() == node) && ++one.seen == one.trigger.nth()) {

@@ -44,7 +44,7 @@ public final class OperatorCalls {
     /** Makes one of the calls that only read. The group may be the catalog, or may not exist. */
     public void inspect(long groupId, int via, DrawSequence draws) {
         switch (draws.below(7)) {
-            case 0 -> list(draws.between(0, groupId), 1 + draws.below(4), via);
+            case 0 -> read(CATALOG, via, listCall(draws.between(0, groupId), 1 + draws.below(4)));
             case 1 -> placement(Math.max(1, groupId), via);
             case 2, 3 -> listHosts(via);
             case 4 ->
@@ -79,10 +79,6 @@ public final class OperatorCalls {
                                 (status, period, node) ->
                                         unless(status.replica().leaderId() == node, "STATUS_OF_FOLLOWER")));
         }
-    }
-
-    private void list(long afterGroupId, int limit, int via) {
-        read(CATALOG, via, listCall(afterGroupId, limit));
     }
 
     /** Lists all groups and hosts. The listener gets nothing if the call fails. */

@@ -232,9 +232,4 @@ public final class ProcessOracle {
             call.report(cluster, CALL_OUTCOME, "NO_OUTCOME", "has no outcome although its member has stopped");
         }
     }
-
-    /** The process is gone. */
-    public void processEnded() {
-        oracles.processEnded(node);
-    }
 }

@@ -294,7 +294,7 @@ public final class ServerOracles {
         removals.ran(node);
     }
 
-    void processEnded(int node) {
+    public void processEnded(int node) {
         locks.processEnded(node);
         handovers.processEnded(node);
         leadership.processEnded(node);
