@@ -15,6 +15,7 @@ import dev.seaworthy.checker.Witness;
 import dev.seaworthy.checker.WitnessChecker;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -299,13 +300,7 @@ public final class HistoryRecorder {
                 .map(recorded -> recorded.operation)
                 .filter(operation -> !operation.isRead() && Arrays.equals(operation.encode(), command))
                 .findFirst()
-                .map(HistoryRecorder::describe);
-    }
-
-    /** On one line, whatever the arguments hold. */
-    private static String describe(ClientOperation operation) {
-        String line = operation.inHistory().replaceAll("\\s+", " ");
-        return line.length() <= DESCRIPTION_CHARS_MAX ? line : line.substring(0, DESCRIPTION_CHARS_MAX - 1) + "…";
+                .map(it -> Sentence.truncate(it.inHistory().replaceAll("\\s+", " "), DESCRIPTION_CHARS_MAX));
     }
 
     /** How many operations have begun. */

@@ -81,6 +81,11 @@ public record Sentence(String words, List<Ref> names) {
         return new Name(String.valueOf(index), new Ref(Kind.ENTRY, index));
     }
 
+    /** Cuts a text that has more characters, and ends it with an ellipsis. */
+    public static String truncate(String text, int charsMax) {
+        return text.length() <= charsMax ? text : text.substring(0, charsMax - 1) + "…";
+    }
+
     @Override
     public String toString() {
         return words;

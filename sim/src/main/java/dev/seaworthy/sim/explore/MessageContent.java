@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.schedule.Move;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,7 +35,7 @@ final class MessageContent implements Message.Handler {
 
     @Override
     public void onPreVote(Message.PreVote m) {
-        words = "last " + id(m.last());
+        words = "last " + LastEntry.describe(m.last());
     }
 
     @Override
@@ -44,7 +45,7 @@ final class MessageContent implements Message.Handler {
 
     @Override
     public void onRequestVote(Message.RequestVote m) {
-        words = "last " + id(m.last()) + (m.transfer() ? " on transfer" : "");
+        words = "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : "");
     }
 
     @Override
@@ -54,11 +55,13 @@ final class MessageContent implements Message.Handler {
 
     @Override
     public void onAppendEntries(Message.AppendEntries m) {
-        StringBuilder all =
-                new StringBuilder("after " + id(m.prev()) + " commit " + m.leaderCommit() + read(m.readSequence()));
+        StringBuilder all = new StringBuilder(
+                "after " + LastEntry.describe(m.prev()) + " commit " + m.leaderCommit() + read(m.readSequence()));
         Entries entries = m.entries();
         for (int i = 0; i < entries.count(); i++) {
-            all.append(", ").append(id(new EntryId(entries.term(i), m.prev().index() + 1 + i)));
+            all.append(", ")
+                    .append(LastEntry.describe(
+                            new EntryId(entries.term(i), m.prev().index() + 1 + i)));
             all.append(
                     switch (entries.kind(i)) {
                         case NOOP -> " noop";
@@ -71,25 +74,27 @@ final class MessageContent implements Message.Handler {
 
     @Override
     public void onAppendEntriesReply(Message.AppendEntriesReply m) {
-        words = (m.success() ? "matches to " + m.index() : "refuses " + m.index() + " hint " + id(m.hint()))
+        words = (m.success()
+                        ? "matches to " + m.index()
+                        : "refuses " + m.index() + " hint " + LastEntry.describe(m.hint()))
                 + read(m.readSequence());
     }
 
     @Override
     public void onInstallSnapshot(Message.InstallSnapshot m) {
         SnapshotMeta snapshot = m.snapshot();
-        words = "of " + id(snapshot.last()) + " offset " + m.offset() + members(snapshot.configuration()) + " since "
-                + snapshot.configurationIndex();
+        words = "of " + LastEntry.describe(snapshot.last()) + " offset " + m.offset()
+                + members(snapshot.configuration()) + " since " + snapshot.configurationIndex();
     }
 
     @Override
     public void onInstallSnapshotReply(Message.InstallSnapshotReply m) {
-        words = "of " + id(m.last()) + " offset " + m.offset() + (m.installed() ? " installed" : "");
+        words = "of " + LastEntry.describe(m.last()) + " offset " + m.offset() + (m.installed() ? " installed" : "");
     }
 
     @Override
     public void onTimeoutNow(Message.TimeoutNow m) {
-        words = "last " + id(m.last());
+        words = "last " + LastEntry.describe(m.last());
     }
 
     @Override
@@ -100,10 +105,6 @@ final class MessageContent implements Message.Handler {
     @Override
     public void onReadIndexReply(Message.ReadIndexReply m) {
         words = "boot " + Long.toHexString(m.boot()) + read(m.sequence()) + " index " + m.readIndex();
-    }
-
-    private static String id(EntryId entry) {
-        return entry.index() + "@" + entry.term();
     }
 
     private static String read(long sequence) {

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -126,7 +125,7 @@ final class CallMonitor implements AttemptMonitor {
                 cluster.timing.onRequestEnded(group, node, arrivedNanos);
                 group.service.onCallEnded(node, arrivedNanos, reply);
             } else if (reply == null && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN) {
-                cluster.groups.get(GroupCatalog.GROUP_ID).service.onCallEnded(node, arrivedNanos, null);
+                cluster.catalogGroup.service.onCallEnded(node, arrivedNanos, null);
             }
         }
     }

@@ -253,6 +253,6 @@ final class CatalogOracle implements CatalogChange.Monitor {
     }
 
     private void report(String code, Object... story) {
-        cluster.groups.get(GroupCatalog.GROUP_ID).report(CATALOG, code, story);
+        cluster.catalogGroup.report(CATALOG, code, story);
     }
 }

@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
@@ -35,9 +34,7 @@ final class ConvergenceOracle {
 
     /** Empty if the cluster is at rest. */
     Optional<Defect> firstDefect() {
-        List<GroupGhost> groups = cluster.groups.values().stream()
-                .filter(group -> !group.isDeleted())
-                .toList();
+        List<GroupGhost> groups = cluster.liveGroups().toList();
         List<SimHost> hosts =
                 cluster.hosts.stream().filter(SimHost::isInService).toList();
         return first(groups, ConvergenceOracle::ofGroup)
@@ -151,11 +148,7 @@ final class ConvergenceOracle {
     }
 
     private Defect ofHealth(SimHost host) {
-        boolean isMember = cluster.groups
-                .get(GroupCatalog.GROUP_ID)
-                .oracles
-                .committedConfiguration()
-                .contains(host.member());
+        boolean isMember = cluster.catalogGroup.oracles.committedConfiguration().contains(host.member());
         return isMember
                 ? HealthOracle.trouble(host.process.health())
                         .map(why -> new Defect(world, "NOT_READY", "n" + host.id + " fails its probes: " + why))

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
@@ -100,7 +99,7 @@ final class GroupServiceOracle implements ReplicaSet {
     }
 
     private String moveExcuse() {
-        ServiceModel catalog = cluster.groups.get(GroupCatalog.GROUP_ID).service.model;
+        ServiceModel catalog = cluster.catalogGroup.service.model;
         if (model.servingSinceNanos() > world.now()
                 || group.oracles.leader() == 0
                 || catalog.excuse(group.oracles.leader(), world.now()) != null) {

@@ -46,6 +46,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A cluster of hosts with many groups, and the ghost state of its oracles. Not thread safe. */
 public final class HostCluster implements Cluster, ServedHosts {
@@ -56,6 +57,8 @@ public final class HostCluster implements Cluster, ServedHosts {
     final Subject subject;
     final List<SimHost> hosts = new ArrayList<>();
     final TreeMap<Long, GroupGhost> groups = new TreeMap<>();
+
+    final GroupGhost catalogGroup;
     final CatalogOracle catalog;
     final TimingOracle timing;
     final ClientNetwork clients;
@@ -88,8 +91,9 @@ public final class HostCluster implements Cluster, ServedHosts {
         catalog = new CatalogOracle(this);
         timing = new TimingOracle(this);
         Configuration founders = world.initialConfiguration();
-        groups.put(GroupCatalog.GROUP_ID, new GroupGhost(this, GroupCatalog.GROUP_ID, founders));
-        clients = new ClientNetwork(world, this, groups.get(GroupCatalog.GROUP_ID).oracles::committedConfiguration);
+        catalogGroup = new GroupGhost(this, GroupCatalog.GROUP_ID, founders);
+        groups.put(GroupCatalog.GROUP_ID, catalogGroup);
+        clients = new ClientNetwork(world, this, catalogGroup.oracles::committedConfiguration);
         sharedClient = new SimGroupClient(clients, 0);
         for (int node = 1; node <= scenario.nodes(); node++) {
             hosts.add(new SimHost(this, node, node <= scenario.voters() ? founders : Configuration.NONE));
@@ -124,7 +128,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         if (drill.hasBegun()) {
             return;
         }
-        groups.values().stream().filter(group -> !group.isDeleted()).forEach(group -> group.service.check());
+        liveGroups().forEach(group -> group.service.check());
         probes.check();
         world.checkAfter(world.timeoutNanos() / 2 + 1, () -> checkPeriodically(probes));
     }
@@ -143,6 +147,11 @@ public final class HostCluster implements Cluster, ServedHosts {
 
     GroupGhost groupOf(ReplicaId replica) {
         return groups.get(replica.groupId()).generationOf(replica);
+    }
+
+    /** The catalog, and the groups that are not deleted. */
+    Stream<GroupGhost> liveGroups() {
+        return groups.values().stream().filter(group -> !group.isDeleted());
     }
 
     SimHost host(long node) {

@@ -167,7 +167,7 @@ final class HostOperator {
     private void change(String name, HostCall.Start<Configuration> start, Predicate<Configuration> effect) {
         changedNanos = Long.MAX_VALUE;
         HostCall.Start<Configuration> noted = (port, done) -> {
-            cluster.groups.get(GroupCatalog.GROUP_ID).onChange();
+            cluster.catalogGroup.onChange();
             start.at(port, done);
         };
         int leader = reports.leader(GroupCatalog.GROUP_ID);

@@ -117,7 +117,7 @@ final class HostProcess implements HostObserver {
                 cluster.drill.hasBegun()
                         ? cluster.drill.oracle.ports(this, storage)
                         : new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
-        Oracles catalog = cluster.groups.get(GroupCatalog.GROUP_ID).oracles;
+        Oracles catalog = cluster.catalogGroup.oracles;
         port = new ClientPort(
                 cluster.clients,
                 new ClientPort.Owner(

@@ -39,10 +39,7 @@ record HostProcesses(World world, HostCluster cluster) implements Processes {
 
     @Override
     public List<ServiceModel> groups() {
-        return cluster.groups.values().stream()
-                .filter(group -> !group.isDeleted())
-                .map(group -> group.service.model)
-                .toList();
+        return cluster.liveGroups().map(group -> group.service.model).toList();
     }
 
     @Override
@@ -76,7 +73,7 @@ record HostProcesses(World world, HostCluster cluster) implements Processes {
         long serving = own.stream()
                 .filter(group -> group.service.excuse(node, world.now()) == null)
                 .count();
-        GroupGhost catalog = cluster.groups.get(GroupCatalog.GROUP_ID);
+        GroupGhost catalog = cluster.catalogGroup;
         // Once it has started, neither the catalog nor a minority of its groups may take it out of service.
         return serving == own.size() && catalog.service.excuse(node, world.now()) == null
                 || wasReady

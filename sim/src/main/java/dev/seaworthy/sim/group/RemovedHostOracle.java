@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.HostRemoval;
@@ -28,12 +27,7 @@ final class RemovedHostOracle {
 
     /** The host has stopped, because it regards itself as removed. */
     void onStopped(SimHost machine) {
-        if (cluster.groups
-                .firstEntry()
-                .getValue()
-                .oracles
-                .committedConfiguration()
-                .contains(machine.member())) {
+        if (cluster.catalogGroup.oracles.committedConfiguration().contains(machine.member())) {
             world.report(REMOVED_HOST, "MEMBER_STOPS", Sentence.node(machine.id), " stops, although it is a member");
         }
     }
@@ -79,15 +73,14 @@ final class RemovedHostOracle {
 
     /** The only replica of a deleted group may elect itself at once. */
     private long electionsOfLiveGroups() {
-        return cluster.groups.values().stream()
-                .filter(group -> !group.isDeleted())
+        return cluster.liveGroups()
                 .mapToLong(group -> group.oracles.elections())
                 .sum();
     }
 
     /** The catalog's leader must refuse to remove a stopped host on which the majority of a group depends. */
     void checkRemovalRule() {
-        int leader = cluster.groups.get(GroupCatalog.GROUP_ID).oracles.leader();
+        int leader = cluster.catalogGroup.oracles.leader();
         HostProcess judge = leader == 0 ? null : cluster.host(leader).process;
         for (SimHost host : cluster.hosts) {
             if (judge == null || host.process != null) {

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -121,7 +120,7 @@ final class StepRunner {
                     draws.between(0, 2 * cluster.spec.limits().heartbeatNanos()),
                     () -> operator.move(group.id, host, draws)));
         } else if (host.process != null) {
-            GroupGhost chosen = draws.percent(20) ? cluster.groups.get(GroupCatalog.GROUP_ID) : group;
+            GroupGhost chosen = draws.percent(20) ? cluster.catalogGroup : group;
             switch (step.kind()) {
                 case TRANSFER -> operator.transfer(chosen, host, draws);
                 case SNAPSHOT -> operator.snapshot(chosen, host);

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
@@ -86,7 +85,7 @@ final class TimingOracle {
         if (world.now() - arrivedNanos > world.timeoutNanos()
                 && group.service.isWhollySettled(arrivedNanos)
                 && (group.service.isSettled(node, arrivedNanos)
-                        || cluster.groups.get(GroupCatalog.GROUP_ID).service.isSettled(node, arrivedNanos))) {
+                        || cluster.catalogGroup.service.isSettled(node, arrivedNanos))) {
             group.report(
                     ISOLATION, "STARVED", Sentence.node(node), " takes ", millisSince(arrivedNanos), " for a request");
         }

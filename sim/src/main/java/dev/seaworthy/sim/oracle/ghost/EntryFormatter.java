@@ -8,6 +8,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.sim.event.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -60,12 +61,8 @@ public final class EntryFormatter {
             isText &= each >= ' ' && each <= '~';
         }
         return isText
-                ? '"' + truncate(new String(bytes, StandardCharsets.US_ASCII)) + '"'
-                : "0x" + truncate(HexFormat.of().formatHex(bytes));
-    }
-
-    private static String truncate(String words) {
-        return words.length() <= CHARACTERS_MAX ? words : words.substring(0, CHARACTERS_MAX - 1) + "…";
+                ? '"' + Sentence.truncate(new String(bytes, StandardCharsets.US_ASCII), CHARACTERS_MAX) + '"'
+                : "0x" + Sentence.truncate(HexFormat.of().formatHex(bytes), CHARACTERS_MAX);
     }
 
     /** A command without the prefix that it has behind a server core. */

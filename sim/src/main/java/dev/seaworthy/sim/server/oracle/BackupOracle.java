@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KeyValue;
@@ -12,7 +12,6 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -40,12 +39,12 @@ final class BackupOracle {
     /** @param state has applied the whole log */
     void check(CompositeStateMachine state) {
         try {
-            byte[] backup = bytesOf(state.snapshot());
+            byte[] backup = Encodable.toBytes(state.snapshot()::writeTo);
             expect("WRONG_SUMMARY", StateSummary.of(state), StateSummary.read(new ByteArrayInputStream(backup)));
             // Like the command, this process does not have the code of the application.
             CompositeStateMachine restored = new CompositeStateMachine(records -> {});
             restored.restore(new ByteArrayInputStream(backup));
-            if (!Arrays.equals(backup, bytesOf(restored.snapshot()))) {
+            if (!Arrays.equals(backup, Encodable.toBytes(restored.snapshot()::writeTo))) {
                 sink.report(BACKUP, "CHANGED_BY_RESTORE", "a backup of the final state changes when it is restored");
             }
             checkHashes(restored.store());
@@ -113,12 +112,6 @@ final class BackupOracle {
                         + Arrays.deepToString(store.keysOf(lease.id()).toArray()))
                 .sorted()
                 .toList();
-    }
-
-    private static byte[] bytesOf(SnapshotView view) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        view.writeTo(bytes);
-        return bytes.toByteArray();
     }
 
     private void expect(String code, Object expected, Object actual) {

@@ -16,6 +16,7 @@ import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.client.CommandFormatter;
+import dev.seaworthy.sim.event.Sentence;
 import java.util.Locale;
 
 /** Describes calls for people. The records' own strings would show arrays by their identity. Stateless. */
@@ -29,13 +30,13 @@ public final class CallFormatter {
 
     /** A request in a few words. */
     public static String of(Request<?> request) {
-        return shortened(format(request));
+        return Sentence.truncate(format(request), LENGTH_MAX);
     }
 
     /** A valid command of the log. */
     public static String ofCommand(byte[] command) {
         if (CommittedLog.isForStore(command)) {
-            return shortened(CommandFormatter.of(KvCodec.decodeCommand(command)));
+            return Sentence.truncate(CommandFormatter.of(KvCodec.decodeCommand(command)), LENGTH_MAX);
         } else if (MemberCodec.isMeant(command)) {
             return "'" + spaced(MemberCodec.decodeCommand(command).getClass().getSimpleName())
                     + "' for a member's record";
@@ -47,10 +48,6 @@ public final class CallFormatter {
                                 .getSimpleName())
                         + "' for the application"
                 : "enable large transactions";
-    }
-
-    private static String shortened(String format) {
-        return format.length() <= LENGTH_MAX ? format : format.substring(0, LENGTH_MAX - 1) + "…";
     }
 
     private static String format(Request<?> request) {
