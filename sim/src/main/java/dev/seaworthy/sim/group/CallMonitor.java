@@ -50,7 +50,7 @@ final class CallMonitor implements AttemptMonitor {
             group.history.onReceived(operation, node);
         }
         // A host that has not heard of the group asks the catalog, which may have its own trouble.
-        waitsForCatalog = group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
+        waitsForCatalog = group.hasSessions && process.running(group.id) == null && isUnknownToHost();
         boolean reads = operation != null && operation.request() == ClientRequest.Kind.READ;
         read = reads && !waitsForCatalog ? world.outcomes().read(node, arrivedNanos) : null;
 
@@ -121,13 +121,16 @@ final class CallMonitor implements AttemptMonitor {
     private void time(GroupReply<?> reply) {
         if (!timed) {
             timed = true;
-            if (!waitsForCatalog) {
-                cluster.timing.onRequestEnded(group, node, arrivedNanos);
-                group.service.onCallEnded(node, arrivedNanos, reply);
-            } else if (reply == null && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN) {
+            cluster.timing.onRequestEnded(group, node, arrivedNanos);
+            group.service.onCallEnded(node, arrivedNanos, reply);
+            if (waitsForCatalog && reply == null && isUnknownToHost()) {
                 cluster.catalogGroup.service.onCallEnded(node, arrivedNanos, null);
             }
         }
+    }
+
+    private boolean isUnknownToHost() {
+        return process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
     }
 
     /** The index that an answer reflects, if this attempt may have given it; otherwise 0. */
