@@ -21,7 +21,8 @@ public record ClientLimits(int maxConnections, int maxWatchStreams, int maxConcu
      * A connection for each 128 KiB of the heap, and at least 4,096. A watch stream for each 16 KiB, and at least
      * 16,384.
      */
-    public static final ClientLimits DEFAULT = new ClientLimits(perHeap(128 << 10, 4_096), perHeap(16 << 10, 16_384), 0);
+    public static final ClientLimits DEFAULT =
+            new ClientLimits(perHeap(128 << 10, 4_096), perHeap(16 << 10, 16_384), 0);
 
     /** @throws IllegalArgumentException if a value is out of range; the message names the option */
     public ClientLimits {
@@ -31,7 +32,8 @@ public record ClientLimits(int maxConnections, int maxWatchStreams, int maxConcu
     }
 
     private static int perHeap(long bytesEach, int min) {
-        return (int) Math.max(min, Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / bytesEach));
+        return (int)
+                Math.max(min, Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / bytesEach));
     }
 
     private static void requireAtLeast(String option, int value, int min) {

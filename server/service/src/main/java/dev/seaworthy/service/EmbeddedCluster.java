@@ -39,7 +39,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Like {@link #start}, for members that serve only the key-value store. Give its clients the {@link #endpoints}. */
+    /**
+     * Like {@link #start}, for members that serve only the key-value store. Give its clients the {@link #endpoints}.
+     */
     public static EmbeddedCluster startKeyValueStore(Path directory, int size) throws IOException {
         return start(directory, size, (id, server) -> server.keyValueStore(ApiOptions.DEFAULT));
     }

@@ -101,11 +101,13 @@ final class MemberServices {
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
                         .toList(),
                 List.of(calls),
-                MessageLimits.forRequests(tuning.api().maxRequestBytes(), tuning.api().maxTxnOps()));
+                MessageLimits.forRequests(
+                        tuning.api().maxRequestBytes(), tuning.api().maxTxnOps()));
         ConnectionLimit limit = ConnectionLimit.of(tuning.clientLimits().maxConnections(), member.meters());
         ServerStreamTracer.Factory traffic = member.meters().clientTraffic();
         MalformedRequestHandler unreadable = new MalformedRequestHandler();
-        for (ClientEndpoints.Listener listener : options.effectiveClientEndpoints().listeners()) {
+        for (ClientEndpoints.Listener listener :
+                options.effectiveClientEndpoints().listeners()) {
             NettyServerBuilder builder = GrpcEndpoints.listen(
                             listener.address(),
                             listener.encrypted() ? member.tls() : Optional.empty(),

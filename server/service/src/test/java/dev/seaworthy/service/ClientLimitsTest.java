@@ -60,7 +60,10 @@ class ClientLimitsTest {
                 assertEquals(CREATED, answers.take());
             }
 
-            assertTrue(got(client.getKVClient().put(bytes("k"), bytes("v"))).getHeader().getRevision() > 1);
+            assertTrue(got(client.getKVClient().put(bytes("k"), bytes("v")))
+                            .getHeader()
+                            .getRevision()
+                    > 1);
         }
     }
 

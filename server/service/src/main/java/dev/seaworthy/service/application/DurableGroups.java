@@ -55,8 +55,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The {@link DurableStateMachine}s of a host, each in {@code state/GROUP-REPLICA/} of the data directory. They share
- * one pool of threads for each {@link StateWorkers.Lane}, and one that opens, closes and deletes them. A pool grows while
- * jobs block, so that a group delays no other.
+ * one pool of threads for each {@link StateWorkers.Lane}, and one that opens, closes and deletes them. A pool grows
+ * while jobs block, so that a group delays no other.
  *
  * <p>Called on the host's thread, except {@link #close} and the methods for backups.
  */

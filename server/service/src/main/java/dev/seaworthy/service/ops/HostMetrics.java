@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 /** The metrics of a host of many groups. Their number does not depend on that of the groups. Thread-safe. */
 public final class HostMetrics {
     /** What {@link Meters} records beyond these concerns a single replica or the store. */
-    private static final Pattern OF_HOSTS =
-            Pattern.compile("grpc_server_.*"
-            + "|seaworthy_(host_.*|certificate_.*|client_connections.*|refused_connections|durable_(?!synced_index).*)");
+    private static final Pattern OF_HOSTS = Pattern.compile("grpc_server_.*|seaworthy_(host_.*|certificate_.*"
+            + "|client_connections.*|refused_connections|durable_(?!synced_index).*)");
 
     private final Meters meters;
     private final Counter requests;
