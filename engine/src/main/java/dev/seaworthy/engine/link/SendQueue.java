@@ -95,9 +95,11 @@ public final class SendQueue {
         }
     }
 
-    /** A leader's report of a delay matters just when its queue is full. */
+    /** A leader's report of a delay matters just when its queue is full, and needs the followers' levels first. */
     private static FrameRank rankOf(ByteBuffer[] parts) {
-        return ExtensionMessage.LEADER_DELAYED.isTypeOf(parts) ? FrameRank.ONCE : FrameRank.of(parts[0]);
+        return ExtensionMessage.LEADER_DELAYED.isTypeOf(parts) || ExtensionMessage.LEVEL_REQUEST.isTypeOf(parts)
+                ? FrameRank.ONCE
+                : FrameRank.of(parts[0]);
     }
 
     private void add(Entry entry) {
