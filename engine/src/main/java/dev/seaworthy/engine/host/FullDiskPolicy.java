@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -133,5 +134,13 @@ final class FullDiskPolicy implements ReplicaExtension {
             nextNoticeNanos = host.now() + host.limits().heartbeatNanos() / 2;
             host.send(core.leader(), ExtensionMessage.DISK_NOTICE, out -> out.writeBoolean(full));
         }
+    }
+
+    /** A quiet leader must run once more to forget a notice. Any other does that with its next heartbeat. */
+    @Override
+    public long nextDeadlineNanos() {
+        return fullFollowers.isEmpty()
+                ? Long.MAX_VALUE
+                : Collections.min(fullFollowers.values()) + host.limits().heartbeatNanos();
     }
 }
