@@ -3,6 +3,7 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 /**
  * Finds out which features of the protocol another replica has. Servers and hosts announce them as
  * {@link Capabilities}. Where those bits belong to an application, a replica asks for the other's protocol level
- * instead. It does so only when it needs to know, and at most once per election timeout. Older releases do not answer.
+ * instead, at most once per election timeout. A follower asks when it needs to know. A leader asks at once, because it
+ * needs the levels when its links have become too slow for the exchange. Older releases do not answer.
  *
  * <p>Release 0.4.0 sets two of the application's bits, whatever its application supports. A replica that has both is
  * therefore reported without them until it has answered. Not thread safe, and not part of the supported API.
@@ -81,17 +83,24 @@ public final class FeatureNegotiator implements ReplicaExtension {
             peers.keySet().removeIf(it -> !core.configuration().contains(it) && !it.equals(core.leader()));
             peers.put(from, new Peer(capabilities));
         }
+        if (host.core().role() == RoleName.LEADER) {
+            requestLevel(from);
+        }
         boolean isAmbiguous = Capabilities.have(capabilities, TAKEN_BY_0_4) && levelOf(from) == 0;
         return isAmbiguous ? capabilities & ~TAKEN_BY_0_4 : capabilities;
     }
 
     private int levelOf(Member member) {
+        requestLevel(member);
+        return peers.get(member).level;
+    }
+
+    private void requestLevel(Member member) {
         Peer peer = peers.get(member);
         if (peer.level < ProtocolFeature.CURRENT_LEVEL && host.now() >= peer.nextRequestNanos) {
             peer.nextRequestNanos = host.now() + host.limits().electionTimeoutMinNanos();
             toAsk.add(member);
         }
-        return peer.level;
     }
 
     @Override

@@ -27,14 +27,21 @@ class FeatureNegotiatorTest {
     private long now;
 
     @Test
-    void levelIsAskedForOnceAndOnlyWhenItIsNeeded() {
+    void leaderKnowsTheLevelsBeforeItsLinksFail() {
         start(0, true);
-        assertEquals(0, requests);
+        dropsRequests = true;
+        assertTrue(followerHasProbes());
+    }
+
+    @Test
+    void followerAsksOnceAndOnlyWhenItNeedsTheLevel() {
+        start(0, true);
+        assertEquals(1, requests, "the leader's");
 
         replicas[1].diskCondition(DiskCondition.FULL);
         run(2000);
         assertTrue(replicas[0].fullDisks().refuses(new byte[1]), "the leader has got the notice");
-        assertEquals(1, requests);
+        assertEquals(2, requests);
     }
 
     @Test
@@ -74,8 +81,6 @@ class FeatureNegotiatorTest {
     @Test
     void levelIsForgottenWhenTheCapabilitiesChange() {
         start(0, true);
-        assertFalse(followerHasProbes());
-        run(100);
         assertTrue(followerHasProbes());
 
         int afterRollback = Capabilities.ALL | BOTH_BITS;
