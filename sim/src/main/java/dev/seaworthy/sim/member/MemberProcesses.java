@@ -1,7 +1,8 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.health.ProcessHealth;
@@ -129,24 +130,24 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
         // Under a load that saturates it, a sound disk is rightly reported as stalled.
         return cluster.service().excuse(node, world.now() - readNanos) == null
                 && member.storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
-                && !isUnsettledLearner(member);
-    }
-
-    /** Such a learner serves, but must not let a rolling restart go on. */
-    private static boolean isUnsettledLearner(SimNode node) {
-        RaftCore core = node.core();
-        return core.configuration().learners().contains(core.self())
-                && switch (node.process().promotion()) {
-                    case PENDING -> true;
-                    case UNKNOWN -> core.configurationIndex() > core.commitIndex();
-                    case NONE -> false;
-                };
+                && !isDueForPromotion(node, oracles().committedConfiguration(), Long.MAX_VALUE);
     }
 
     @Override
     public boolean awaitsPromotion(int node) {
-        return isUnsettledLearner(cluster.node(node))
-                && cluster.node(node).process().promotion() == Promotion.PENDING;
+        ServiceMonitor seen = cluster.service().monitor();
+        return isDueForPromotion(node, seen.configuration(node), seen.appliedIndex(node));
+    }
+
+    /**
+     * Whether the node is a learner that is to vote, by the commands that were committed up to an index. It serves, but
+     * must not let a rolling restart go on.
+     */
+    private boolean isDueForPromotion(int node, Configuration configuration, long index) {
+        Member member = cluster.node(node).member();
+        return cluster.served() != null
+                && configuration.learners().contains(member)
+                && cluster.served().oracles().log().at(index).members().promotionOf(member) == Promotion.PENDING;
     }
 
     @Override

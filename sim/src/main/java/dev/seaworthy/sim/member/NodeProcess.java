@@ -247,7 +247,7 @@ final class NodeProcess {
     }
 
     /** Whether the store's records say that this member is to be promoted. */
-    Promotion promotion() {
+    private Promotion promotion() {
         return server == null ? Promotion.UNKNOWN : server.machine().directory().promotionOf(node.member());
     }
 

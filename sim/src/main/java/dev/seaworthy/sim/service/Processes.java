@@ -31,7 +31,7 @@ public interface Processes {
      */
     boolean mustServe(int node, boolean wasReady);
 
-    /** Whether it is a learner that knows that it is to vote. */
+    /** Whether it is a learner, and has applied the command that asks for its promotion. */
     default boolean awaitsPromotion(int node) {
         return false;
     }

@@ -140,7 +140,7 @@ public final class CommittedLog {
     }
 
     /** The state of a replica that has applied the log up to this index. */
-    State at(long index) {
+    public State at(long index) {
         return states.get(position(index));
     }
 
