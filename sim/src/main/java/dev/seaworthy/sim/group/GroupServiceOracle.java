@@ -40,7 +40,7 @@ final class GroupServiceOracle implements ReplicaSet {
         this.cluster = cluster;
         this.group = group;
         world = cluster.world();
-        model = ServiceModel.ofGroup(world, this);
+        model = new ServiceModel(world, this);
         failover = new FailoverOracle(cluster, group);
     }
 

@@ -68,9 +68,12 @@ final class ApplicationDriver {
                 draws.logUniform(100, 10_000),
                 (int) draws.logUniform(1, 16),
                 draws.logUniform(unitNanos / 2, 4 * unitNanos));
+        int batchCommands = (int) draws.logUniform(1, 64);
+        int batchBytes = (int) draws.logUniform(50, 10_000);
+        boolean hasFullBatches = cluster.service().needsFullBatches();
         durableLimits = new DurableLimits(
-                (int) draws.logUniform(1, 64),
-                (int) draws.logUniform(50, 10_000),
+                hasFullBatches ? DurableLimits.DEFAULT.batchCommandsMax() : batchCommands,
+                hasFullBatches ? DurableLimits.DEFAULT.batchBytesMax() : batchBytes,
                 (int) draws.logUniform(3, 200),
                 (int) draws.logUniform(1, 16),
                 (int) draws.logUniform(1, 8),

@@ -122,16 +122,15 @@ public final class MemberCluster implements Cluster {
         ApplicationCode code = applicationOf(scenario, subject);
         world.probes().declare(ReplicaProbe.class);
         world.probes().declare(subject.probes());
-        boolean hasDatabases = code instanceof ApplicationCode.Durable
-                || scenario.server() != null && scenario.server().hasDurableApplication();
-        if (hasDatabases) {
+        if (code instanceof ApplicationCode.Durable
+                || scenario.server() != null && scenario.server().hasDurableApplication()) {
             world.probes().declare(DurableProbe.class);
         }
         proposals = new Proposals(scenario.sessions() == null);
         oracles = new Oracles(new Disks(), founders, world.timeoutNanos(), world);
         history = new HistoryRecorder(subject.specification(world), world.draws(), Budget.SMALL, world);
         malformedCommands = new MalformedCommands(this);
-        service = ServiceModel.ofMembers(world, processes(), hasDatabases);
+        service = new ServiceModel(world, processes());
         logLoad = new LogLoad(this);
         status = new StatusMonitor(this);
         operatorDriver = new OperatorDriver(this);

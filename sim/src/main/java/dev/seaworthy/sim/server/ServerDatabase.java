@@ -36,8 +36,9 @@ final class ServerDatabase implements DurableObserver {
         this.version = version;
         files = world.databases().filesOf(server.node());
         DurableLimits usual = DurableLimits.DEFAULT;
+        int batchCommands = 1 + draws.below(16);
         limits = new DurableLimits(
-                1 + draws.below(16),
+                world.service().needsFullBatches() ? usual.batchCommandsMax() : batchCommands,
                 usual.batchBytesMax(),
                 usual.backlogEntriesMax(),
                 world.spec().hasAmpleCapacity() ? usual.waitingQueriesMax() : 1,

@@ -92,19 +92,7 @@ public final class ServiceModel {
 
     private long dueIndex;
 
-    /** Returns the model of a cluster of members, whose state machines may be on disk. */
-    public static ServiceModel ofMembers(World world, ReplicaSet replicas, boolean hasDatabases) {
-        boolean appliesQuickly =
-                !hasDatabases || DATABASE_JOBS_MIN * world.scenario().disk().readMeanNanos() <= world.timeoutNanos();
-        return new ServiceModel(world, replicas, isQuiet(world) && hasUsualWindows(world.scenario()) && appliesQuickly);
-    }
-
-    /** Returns the model of a group on hosts, which is always strict. */
-    public static ServiceModel ofGroup(World world, ReplicaSet replicas) {
-        return new ServiceModel(world, replicas, true);
-    }
-
-    private ServiceModel(World world, ReplicaSet replicas, boolean isStrict) {
+    public ServiceModel(World world, ReplicaSet replicas) {
         this.world = world;
         this.replicas = replicas;
         divergences = new DivergenceOracle(world, this);
@@ -113,18 +101,15 @@ public final class ServiceModel {
         obligations = new ObligationOracle(world, replicas);
         elections = new ElectionMonitor(world, this);
         progress = new ProgressMonitor(world, this);
-        isQuiet = isQuiet(world);
-        this.isStrict = isStrict;
+        isQuiet =
+                world.scenario().network().hasNoNoise() && world.scenario().progressUnitNanos() == world.timeoutNanos();
+        isStrict = world.scenario().hosts() != null || isQuiet && hasUsualWindows(world.scenario());
         followsSinceNanos = new long[world.scenario().nodes() + 1];
         Arrays.fill(followsSinceNanos, NEVER);
         closedNanos = new long[followsSinceNanos.length];
         disturbances = new long[followsSinceNanos.length];
         lostNanos = new long[followsSinceNanos.length];
         world.disturbances().onBegin(this::disturb);
-    }
-
-    private static boolean isQuiet(World world) {
-        return world.scenario().network().hasNoNoise() && world.scenario().progressUnitNanos() == world.timeoutNanos();
     }
 
     private static boolean hasUsualWindows(Scenario scenario) {
@@ -141,6 +126,11 @@ public final class ServiceModel {
     /** Whether the capacity of healthy members is far above the load, so that they have no reason to fall behind. */
     public boolean isStrict() {
         return isStrict;
+    }
+
+    /** Whether a database needs production's batches for that capacity, because its jobs are slow. */
+    public boolean needsFullBatches() {
+        return isStrict && DATABASE_JOBS_MIN * world.scenario().disk().readMeanNanos() > world.timeoutNanos();
     }
 
     public ServiceMonitor monitor() {
