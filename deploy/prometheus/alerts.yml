@@ -173,6 +173,7 @@ groups:
       - alert: SeaworthyClientLimitReached
         expr: >-
           seaworthy_client_connections{job="seaworthy"} >= seaworthy_client_connections_max{job="seaworthy"}
+          or increase(seaworthy_aborted_watch_streams_total{job="seaworthy"}[5m]) > 0
           or increase(seaworthy_refused_watch_streams_total{job="seaworthy"}[5m]) > 0
           or sum without (port, reason) (increase(seaworthy_refused_connections_total{job="seaworthy",reason="limit"}[5m])) > 0
         labels:

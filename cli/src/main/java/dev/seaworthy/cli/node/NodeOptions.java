@@ -211,6 +211,13 @@ final class NodeOptions {
     private int maxWatchStreams = ClientLimits.DEFAULT.maxWatchStreams();
 
     @Option(
+            names = "--max-watch-buffer-bytes",
+            paramLabel = "N",
+            description = "The memory for events that watchers have not read yet; default: a sixteenth of the heap, "
+                    + "at least 16777216.")
+    private long maxWatchBufferBytes = ClientLimits.DEFAULT.maxWatchBufferBytes();
+
+    @Option(
             names = "--stop-at-end-of-input",
             description =
                     "Also stop when standard input ends, for a program that starts a node and may be " + "killed.")
@@ -293,7 +300,7 @@ final class NodeOptions {
                     api.toOptions(etcd),
                     divergencePolicy,
                     CorruptCheckFlags.checksInitially(etcd),
-                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams()));
+                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams(), maxWatchBufferBytes));
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

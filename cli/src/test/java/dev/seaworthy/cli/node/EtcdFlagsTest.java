@@ -353,10 +353,10 @@ class EtcdFlagsTest {
     void limitsOfClientsFollowTheirFlags() {
         assertEquals(ClientLimits.DEFAULT, settings(Map.of(), PEERS).tuning().clientLimits());
         assertEquals(
-                new ClientLimits(5, 6, Integer.MAX_VALUE),
+                new ClientLimits(5, 6, Integer.MAX_VALUE, 7),
                 settings(
                                 Map.of("ETCD_MAX_CONCURRENT_STREAMS", "4294967295"),
-                                PEERS + " --max-connections=5 --max-watch-streams=6")
+                                PEERS + " --max-connections=5 --max-watch-streams=6 --max-watch-buffer-bytes=7")
                         .tuning()
                         .clientLimits());
         assertEquals(

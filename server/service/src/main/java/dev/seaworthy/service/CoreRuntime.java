@@ -22,6 +22,7 @@ import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.relay.GrpcRelay;
 import dev.seaworthy.service.relay.RelayChannels;
+import dev.seaworthy.service.watch.WatchBufferMeters;
 import dev.seaworthy.service.watch.WatchDispatcher;
 import dev.seaworthy.storage.StoreIdentity;
 import java.security.SecureRandom;
@@ -60,7 +61,8 @@ final class CoreRuntime implements AutoCloseable {
         WatchLimits watchLimits = WatchLimits.of(
                 tuning.api().maxRequestBytes(),
                 tuning.api().watchProgressNotifyInterval().toNanos());
-        watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, member.meters());
+        WatchBufferMeters buffers = new WatchBufferMeters(tuning.clientLimits().maxWatchBufferBytes(), member.meters());
+        watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, buffers, member.meters());
         events = new CoreEvents(member, machine, watches);
         relays = new RelayChannels(
                 clusterId,

@@ -30,6 +30,7 @@ public final class RemoteWatchStream {
     private final ArrayDeque<WatchCommand> commands = new ArrayDeque<>();
     private List<WatchReply> unflushed = new ArrayList<>();
     private long credit;
+    private long blockedSinceNanos;
     private boolean readable;
     private boolean halfClosed;
 
@@ -76,7 +77,10 @@ public final class RemoteWatchStream {
 
     void endAtServer() {
         if (server != null) {
-            server.watches().post(now -> core().removeStream(end));
+            server.watches().post(now -> {
+                server.watches().oracle().onRead(oracle);
+                core().removeStream(end);
+            });
         }
     }
 
@@ -112,6 +116,9 @@ public final class RemoteWatchStream {
         server.schedule(world.now() + (delayed ? call.slowReadNanos() / 4 : 0), () -> {
             boolean blocked = credit <= 0;
             credit += replies.size();
+            if (credit > 0) {
+                server.watches().oracle().onRead(oracle);
+            }
             if (blocked) {
                 server.watches().post(now -> core().onCredit(now, end));
             }
@@ -127,6 +134,10 @@ public final class RemoteWatchStream {
         @Override
         public void send(WatchReply reply) {
             oracle.onReply(reply, credit);
+            if (reply instanceof WatchReply.Events events) {
+                server.watches().oracle().onEvents(oracle, events, credit);
+            }
+            blockedSinceNanos = credit == 1 ? world.now() : blockedSinceNanos;
             credit--;
             unflushed.add(reply);
         }
@@ -147,7 +158,14 @@ public final class RemoteWatchStream {
         }
 
         @Override
+        public void abort() {
+            server.watches().oracle().onAborted(oracle, credit > 0 ? 0 : world.now() - blockedSinceNanos);
+            connection.reset();
+        }
+
+        @Override
         public void complete() {
+            server.watches().oracle().onRead(oracle);
             call.respond(new Outcome.Done<>(null, 0, 0), false);
             server.schedule(world.now(), () -> server.input(call::closeAtServer));
         }

@@ -2,8 +2,11 @@ package dev.seaworthy.sim.server;
 
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.watch.ViewQueue;
+import dev.seaworthy.server.watch.WatchBufferLimits;
 import dev.seaworthy.server.watch.WatchCore;
+import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.server.oracle.WatchBufferOracle;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 
@@ -16,6 +19,7 @@ final class WatchThread {
     private final DrawSequence draws;
     private final ViewQueue views;
     private final WatchCore core;
+    private final WatchBufferOracle oracle;
     private final ArrayDeque<LongConsumer> tasks = new ArrayDeque<>();
 
     /** When the next turn is scheduled, and when the work became due for which it is. */
@@ -30,12 +34,21 @@ final class WatchThread {
         this.server = server;
         this.draws = draws;
         views = new ViewQueue(first);
-        core = new WatchCore(views, world.spec().watchLimits());
+        WatchLimits limits = world.spec().watchLimits();
+        // In proportion to the drawn limits, so that slow readers reach both.
+        WatchBufferLimits buffers =
+                new WatchBufferLimits(2 * limits.turnBatchesMax() * limits.batchBytes(), 1 + limits.lingerNanos() / 4);
+        core = new WatchCore(views, limits, buffers);
+        oracle = new WatchBufferOracle(world, server.node(), buffers);
     }
 
     /** The core, which only tasks may call. */
     WatchCore core() {
         return core;
+    }
+
+    WatchBufferOracle oracle() {
+        return oracle;
     }
 
     void onStoreChanged(StoreView before, StoreView now) {

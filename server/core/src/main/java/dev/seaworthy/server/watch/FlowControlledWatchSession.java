@@ -23,7 +23,7 @@ final class FlowControlledWatchSession {
     private final Credentials.Verified caller;
     private final StoreFollower store;
     private final WatchLimits limits;
-    private final LargeResponseBudget budget;
+    private final WatchBudget budget;
     private final Consumer<FlowControlledWatchSession> scheduleTurn;
     private final TreeMap<Long, ActiveWatch> watches = new TreeMap<>();
     /** The watches that may have something to send, in the order of their turns. */
@@ -65,7 +65,7 @@ final class FlowControlledWatchSession {
             Credentials.Verified caller,
             StoreFollower store,
             WatchLimits limits,
-            LargeResponseBudget budget,
+            WatchBudget budget,
             Consumer<FlowControlledWatchSession> scheduleTurn) {
         this.stream = stream;
         this.caller = caller;
@@ -166,13 +166,9 @@ final class FlowControlledWatchSession {
     }
 
     /** Takes one turn: sends until nothing is left, the credit is used up, or other streams are due. */
-    void serve() {
+    void serve(long nowNanos) {
         for (int batches = 0; stream.hasCredit(); batches++) {
-            if (budget.release(this)) {
-                // Otherwise this stream would take the budget again, for as long as it is behind.
-                scheduleTurn.accept(this);
-                break;
-            }
+            budget.release(this);
             // Read even if the events never end: the next request may cancel their watch.
             if (readPending) {
                 readPending = false;
@@ -189,7 +185,7 @@ final class FlowControlledWatchSession {
                 scheduleTurn.accept(this);
                 break;
             }
-            if (!serve(ready.remove())) {
+            if (!budget.admits(this) || !serve(ready.remove())) {
                 break;
             }
             if (deferred != null && !inFragments) {
@@ -199,6 +195,7 @@ final class FlowControlledWatchSession {
             }
         }
         stream.flush();
+        budget.endTurn(this, nowNanos);
     }
 
     /** Returns false if the watch has to wait for the budget. */
@@ -225,7 +222,7 @@ final class FlowControlledWatchSession {
     private boolean sendBatch(ActiveWatch watch) {
         boolean fromHistory = watch.watcher.isBehind();
         // The client holds all fragments until the last one, so no further revision is added to them.
-        List<Event> events = store.watchers().pollEvents(watch.watcher, inFragments ? 1 : limits.batchBytes());
+        List<Event> events = store.watchers().pollEvents(watch.watcher, inFragments ? 1 : budget.batchBytes());
         long largeBytes = limits.largeResponseBytes();
         if (watch.options.fragments()) {
             sendFragments(watch, events, fromHistory);
@@ -255,7 +252,7 @@ final class FlowControlledWatchSession {
     }
 
     private boolean sendLarge(ActiveWatch watch, List<Event> events) {
-        if (!budget.admits(this)) {
+        if (!budget.admitsLarge(this)) {
             watch.watcher.rewind(events.get(0).revision());
             ready.addFirst(watch);
             return false;
@@ -263,7 +260,6 @@ final class FlowControlledWatchSession {
         long bytes = EventFragmenter.size(events, watch.options.previous(), Long.MAX_VALUE);
         WatchReply.Events reply = reply(watch, events);
         if (stream.canCarry(reply, bytes)) {
-            budget.acquire(this, bytes);
             send(watch, reply);
             requeue(watch);
         } else {
@@ -280,6 +276,7 @@ final class FlowControlledWatchSession {
 
     private void send(ActiveWatch watch, WatchReply.Events reply) {
         watch.sentEvents = true;
+        budget.onSent(EventFragmenter.size(reply.events(), reply.previous(), Long.MAX_VALUE));
         stream.send(reply);
     }
 

@@ -21,7 +21,7 @@ public final class WatchCore {
 
     private final WatchLimits limits;
     private final StoreFollower store;
-    private final LargeResponseBudget budget;
+    private final WatchBudget budget;
     private final Map<WatchStream, FlowControlledWatchSession> sessions = new LinkedHashMap<>();
     /** The streams that wait for their turn, in order. */
     private final Set<FlowControlledWatchSession> scheduled = new LinkedHashSet<>();
@@ -31,9 +31,9 @@ public final class WatchCore {
     private long progressDueNanos = NEVER;
 
     /** Creates a core without streams. */
-    public WatchCore(StoreFeed feed, WatchLimits limits) {
+    public WatchCore(StoreFeed feed, WatchLimits limits, WatchBufferLimits buffers) {
         this.limits = limits;
-        budget = new LargeResponseBudget(limits.unreadBytesMax(), scheduled::add);
+        budget = new WatchBudget(limits, buffers, scheduled::add);
         store = new StoreFollower(feed, limits.buffer(), () -> scheduled.addAll(sessions.values()));
     }
 
@@ -110,11 +110,22 @@ public final class WatchCore {
             removeStream(stream);
             stream.complete();
         }
+        while (budget.stallDeadlineNanos() <= nowNanos) {
+            FlowControlledWatchSession session = budget.firstToStall();
+            if (session.stream().hasCredit()) {
+                serve(nowNanos, session);
+            } else {
+                removeStream(session.stream());
+                session.stream().abort();
+            }
+        }
     }
 
     /** When {@link #onTime} is due: 0 if at once, or {@link #NEVER}. */
     public long nextDeadlineNanos() {
-        return scheduled.isEmpty() ? Math.min(progressDeadline(), lingerDeadline()) : 0;
+        return scheduled.isEmpty()
+                ? Math.min(Math.min(progressDeadline(), lingerDeadline()), budget.stallDeadlineNanos())
+                : 0;
     }
 
     /** The number of open streams. */
@@ -127,9 +138,14 @@ public final class WatchCore {
         return store.size();
     }
 
-    /** Whether the core holds no stream, watch or deadline. This must be so when all streams have ended. */
+    /** How much of {@link WatchBufferLimits#bytesMax} is in use. */
+    public long bufferedBytes() {
+        return budget.usedBytes();
+    }
+
+    /** Whether the core holds no stream, watch, memory or deadline. This must be so when all streams have ended. */
     public boolean isIdle() {
-        return streams() == 0 && watches() == 0 && nextDeadlineNanos() == NEVER;
+        return streams() == 0 && watches() == 0 && bufferedBytes() == 0 && nextDeadlineNanos() == NEVER;
     }
 
     /** Gives one turn to each stream that waits for one. A stream that needs another queues behind the rest. */
@@ -141,7 +157,7 @@ public final class WatchCore {
 
     private void serve(long nowNanos, FlowControlledWatchSession session) {
         scheduled.remove(session);
-        session.serve();
+        session.serve(nowNanos);
         lingerIfExhausted(nowNanos, session);
     }
 

@@ -40,11 +40,6 @@ public record WatchLimits(
         return 4 * batchBytes;
     }
 
-    /** While clients have not read this much of large responses, further ones wait: 128 MiB on a node. */
-    long unreadBytesMax() {
-        return turnBatchesMax * batchBytes;
-    }
-
     private static void requirePositive(String name, long value) {
         if (value < 1) {
             throw new IllegalArgumentException(name + " must be positive, not " + value);

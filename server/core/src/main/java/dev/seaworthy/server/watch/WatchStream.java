@@ -5,7 +5,10 @@ package dev.seaworthy.server.watch;
  * thread until the stream has ended. No method may block or call the core.
  */
 public interface WatchStream {
-    /** Whether flow control allows more replies. After a false result, {@link WatchCore#onCredit} must follow. */
+    /**
+     * Whether flow control allows more replies. That means that little is left in memory of those that were flushed.
+     * After a false result, {@link WatchCore#onCredit} must follow.
+     */
     boolean hasCredit();
 
     /** Queues a reply, with or without credit. The core overdraws by at most one batch or one answer to a request. */
@@ -28,4 +31,7 @@ public interface WatchStream {
 
     /** Ends the stream without an error: the client has half-closed it, and it has no watch left. */
     void complete();
+
+    /** Ends the stream with an error after which clients resume, and discards the replies that were not read. */
+    void abort();
 }

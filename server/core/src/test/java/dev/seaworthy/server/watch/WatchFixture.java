@@ -18,6 +18,7 @@ import java.util.List;
 /** A store and a watch core with small limits. The test decides when the core's thread runs. */
 final class WatchFixture {
     static final WatchLimits LIMITS = new WatchLimits(500, 200, 2, new WatcherRegistry.Buffer(4, 1 << 20), 1000, 50);
+    static final WatchBufferLimits BUFFERS = new WatchBufferLimits(2000, 100);
 
     final KvStateMachine machine;
     final WatchCore core;
@@ -31,7 +32,7 @@ final class WatchFixture {
     WatchFixture(KvStateMachine machine) {
         this.machine = machine;
         views = new ViewQueue(machine.view());
-        core = new WatchCore(views, LIMITS);
+        core = new WatchCore(views, LIMITS, BUFFERS);
     }
 
     static byte[] bytes(String text) {
@@ -93,6 +94,7 @@ final class WatchFixture {
         int credit = Integer.MAX_VALUE;
         boolean readable;
         boolean completed;
+        boolean aborted;
         long messageBytesMax = Long.MAX_VALUE;
 
         private Client(String name) {
@@ -151,6 +153,11 @@ final class WatchFixture {
         @Override
         public void complete() {
             completed = true;
+        }
+
+        @Override
+        public void abort() {
+            aborted = true;
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.kv.User;
 import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.service.http.CallReset;
 import dev.seaworthy.service.http.IncrementalResponse;
 import dev.seaworthy.service.protocol.CallResults;
 import dev.seaworthy.service.protocol.EtcdErrors;
@@ -104,7 +105,8 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
             return CallResults.reject(call, EtcdErrors.noLeader(why));
         }
         Incremental<Q, R> response = new Incremental<>(call, headers);
-        GrpcCall current = new GrpcCall(core, origin(call, headers, relayedBy != null), response::open);
+        GrpcCall current =
+                new GrpcCall(core, origin(call, headers, relayedBy != null), response::open, response::reset);
         Context context = Context.current().withValue(GrpcCall.CURRENT, current);
         return new SimpleForwardingServerCallListener<Q>(Contexts.interceptCall(context, response, headers, next)) {
             @Override
@@ -150,6 +152,13 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
         IncrementalResponse open(int bytes) {
             opened = true;
             return getAttributes().get(IncrementalResponse.FACTORY).open(delegate(), requestHeaders, bytes);
+        }
+
+        void reset() {
+            CallReset reset = getAttributes().get(CallReset.KEY);
+            if (reset != null) {
+                reset.reset(requestHeaders);
+            }
         }
 
         @Override

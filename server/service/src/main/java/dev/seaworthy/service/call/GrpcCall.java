@@ -18,6 +18,7 @@ public final class GrpcCall {
     private final Origin origin;
     private final Deadline deadline = Context.current().getDeadline();
     private final IntFunction<IncrementalResponse> incremental;
+    private final Runnable reset;
 
     // This object's lock guards everything below.
     private CoreCalls.Submitted submitted;
@@ -33,7 +34,8 @@ public final class GrpcCall {
             boolean hasTokenHeader,
             String userAgent) {}
 
-    GrpcCall(CoreCalls core, Origin origin, IntFunction<IncrementalResponse> incremental) {
+    GrpcCall(CoreCalls core, Origin origin, IntFunction<IncrementalResponse> incremental, Runnable reset) {
+        this.reset = reset;
         this.core = core;
         this.origin = origin;
         this.incremental = incremental;
@@ -57,6 +59,11 @@ public final class GrpcCall {
     /** Opens a response of so many bytes that is sent in parts. The message that the service then sends is ignored. */
     public IncrementalResponse openIncrementalResponse(int bytes) {
         return incremental.apply(bytes);
+    }
+
+    /** Cancels a watch call, and discards the responses that its client has not read. */
+    public void reset() {
+        reset.run();
     }
 
     /** Submits this call's one request to the core. */

@@ -81,7 +81,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
             exchange = begin(context, stream, headers);
         }
         if (exchange == null) {
-            IncrementalGrpc.addStreamId(headers, streamId);
+            StreamIds.add(headers, streamId);
             super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endStream);
         } else if (endStream) {
             exchange.endRequest();

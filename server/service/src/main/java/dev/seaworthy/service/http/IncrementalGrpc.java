@@ -9,9 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import io.netty.util.AsciiString;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,14 +23,6 @@ import java.util.concurrent.CompletableFuture;
 public final class IncrementalGrpc implements IncrementalResponse.Factory {
     private static final String RANGE = KVGrpc.getRangeMethod().getFullMethodName();
     private static final String TXN = KVGrpc.getTxnMethod().getFullMethodName();
-    private static final AsciiString RANGE_PATH = AsciiString.of("/" + RANGE);
-    private static final AsciiString TXN_PATH = AsciiString.of("/" + TXN);
-
-    /** gRPC does not reveal the stream of a call. Of several values it returns the last, so clients cannot set it. */
-    private static final Metadata.Key<String> STREAM_ID =
-            Metadata.Key.of("seaworthy-stream-id", Metadata.ASCII_STRING_MARSHALLER);
-
-    private static final AsciiString STREAM_ID_HEADER = AsciiString.of(STREAM_ID.name());
 
     private final Http2ConnectionHandler grpc;
     private final Channel channel;
@@ -53,16 +43,9 @@ public final class IncrementalGrpc implements IncrementalResponse.Factory {
         return supports(method) ? MethodDescriptor.MethodType.SERVER_STREAMING : method.getType();
     }
 
-    /** Records the stream of a request in its headers, before gRPC reads them. */
-    static void addStreamId(Http2Headers request, int streamId) {
-        if (RANGE_PATH.contentEquals(request.path()) || TXN_PATH.contentEquals(request.path())) {
-            request.add(STREAM_ID_HEADER, AsciiString.of(Integer.toString(streamId)));
-        }
-    }
-
     @Override
     public IncrementalResponse open(ServerCall<?, ?> call, Metadata headers, int bytes) {
-        int streamId = Integer.parseInt(headers.get(STREAM_ID));
+        int streamId = StreamIds.of(headers);
         call.sendHeaders(new Metadata());
         return new IncrementalProtobuf(bytes, part -> {
             CompletableFuture<Void> sent = new CompletableFuture<>();

@@ -27,9 +27,6 @@ import org.slf4j.LoggerFactory;
 final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonCall.class);
 
-    /** A stream is ready for more while fewer bytes than this wait for the client, as in gRPC. */
-    private static final int READY_BYTES = 32 << 10;
-
     private final Exchange exchange;
     private final JsonFactory parsers;
     private final Routes.Method<Q, R> route;
@@ -37,6 +34,9 @@ final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
     private final Attributes attributes;
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
     private final AtomicLong unsentBytes = new AtomicLong();
+
+    /** A stream is ready for more while fewer bytes than this wait for the client, as in gRPC. */
+    private volatile int readyBytes = 32 << 10;
 
     // What follows belongs to the service's side.
     private ByteBuf onlyAnswer;
@@ -66,6 +66,7 @@ final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
         method = route.definition().getMethodDescriptor();
         this.attributes = attributes.toBuilder()
                 .set(IncrementalResponse.FACTORY, (call, headers, bytes) -> new IncrementalJson(this::sendPart))
+                .set(CallReset.KEY, headers -> exchange.execute(exchange::abort))
                 .build();
     }
 
@@ -201,14 +202,19 @@ final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
 
     private void sent(int bytes) {
         long before = unsentBytes.getAndAdd(-bytes);
-        if (before >= READY_BYTES && before - bytes < READY_BYTES) {
+        if (before >= readyBytes && before - bytes < readyBytes) {
             notifyListener(() -> listener.onReady());
         }
     }
 
     @Override
+    public void setOnReadyThreshold(int bytes) {
+        readyBytes = bytes;
+    }
+
+    @Override
     public boolean isReady() {
-        return !closed && !cancelled && unsentBytes.get() < READY_BYTES;
+        return !closed && !cancelled && unsentBytes.get() < readyBytes;
     }
 
     @Override

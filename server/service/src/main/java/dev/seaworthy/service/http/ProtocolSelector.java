@@ -68,6 +68,7 @@ final class ProtocolSelector implements InternalProtocolNegotiator.ProtocolNegot
         Http2Requests.install(grpc, gateway, () -> connectionAttributes(agreed));
         Attributes attributes = InternalProtocolNegotiationEvent.getAttributes(agreed).toBuilder()
                 .set(IncrementalResponse.FACTORY, new IncrementalGrpc(grpc, context.channel()))
+                .set(CallReset.KEY, new GrpcCallReset(grpc, context.channel()))
                 .build();
         context.pipeline().replace(context.name(), null, InternalProtocolNegotiators.grpcNegotiationHandler(grpc));
         context.fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(agreed, attributes));

@@ -21,6 +21,9 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
     /** The limit of protobuf, less some space for the header and gRPC's frame. */
     private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE - 1024;
 
+    private static final Status STALLED = Status.UNAVAILABLE.withDescription(
+            "seaworthy: the client has not read its events, and other watch streams need their memory");
+
     private final WatchDispatcher dispatcher;
     private final ServerCallStreamObserver<WatchResponse> client;
     private final Headers headers;
@@ -36,9 +39,10 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
      * Callbacks, which must not block.
      *
      * @param onRequest runs on the connection's thread for each request that is read
+     * @param reset discards what the transport has not sent
      * @param onEnd runs once on the watch thread when the stream is over, for whatever reason
      */
-    record Hooks(Runnable onRequest, Runnable onEnd) {}
+    record Hooks(Runnable onRequest, Runnable reset, Runnable onEnd) {}
 
     /**
      * Must be called inside the gRPC method, because it installs the call's handlers. Reads no request yet.
@@ -158,6 +162,13 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
         @Override
         public void complete() {
             close(Status.OK);
+        }
+
+        @Override
+        public void abort() {
+            dispatcher.buffers().onAborted();
+            hooks.reset().run();
+            close(STALLED);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.service.watch;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.watch.StoreFeed;
 import dev.seaworthy.server.watch.ViewQueue;
+import dev.seaworthy.server.watch.WatchBufferLimits;
 import dev.seaworthy.server.watch.WatchCore;
 import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.service.ops.Meters;
@@ -25,6 +26,7 @@ public final class WatchDispatcher {
     private final Meters meters;
     private final SharedFeed feed;
     private final long originNanos = System.nanoTime();
+    private final WatchBufferMeters buffers;
 
     // Confined to the watch thread.
     private final WatchCore core;
@@ -36,11 +38,17 @@ public final class WatchDispatcher {
      * @param store the state before the first call of {@link #onStoreChanged}
      * @param thread has a single thread; see {@link #newExecutor}
      */
-    public WatchDispatcher(StoreView store, ScheduledExecutorService thread, WatchLimits limits, Meters meters) {
+    public WatchDispatcher(
+            StoreView store,
+            ScheduledExecutorService thread,
+            WatchLimits limits,
+            WatchBufferMeters buffers,
+            Meters meters) {
         this.thread = thread;
         this.meters = meters;
         feed = new SharedFeed(new ViewQueue(store));
-        core = new WatchCore(feed, limits);
+        this.buffers = buffers;
+        core = new WatchCore(feed, limits, WatchBufferLimits.of(buffers.bytesMax()));
     }
 
     /** Returns a watch thread whose {@code shutdown()} runs the queued events and does not wait for the timer. */
@@ -76,6 +84,10 @@ public final class WatchDispatcher {
         return meters;
     }
 
+    WatchBufferMeters buffers() {
+        return buffers;
+    }
+
     private void run(ObjLongConsumer<WatchCore> event) {
         try {
             event.accept(core, nowNanos());
@@ -83,6 +95,7 @@ public final class WatchDispatcher {
             // A scheduled executor would hide it in a future.
             LOG.error("serving a watch stream failed", e);
         }
+        buffers.record(core.bufferedBytes());
         meters.recordWatches(core.streams(), core.watches());
         if (core.watches() == 0) {
             messages.clear();

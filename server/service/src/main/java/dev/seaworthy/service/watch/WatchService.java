@@ -50,7 +50,7 @@ public final class WatchService extends WatchGrpc.WatchImplBase {
                 (ServerCallStreamObserver<WatchResponse>) client,
                 connection.get(),
                 headers,
-                new GrpcWatchStream.Hooks(() -> call.core().recordTokenUse(caller.get()), onEnd));
+                new GrpcWatchStream.Hooks(() -> call.core().recordTokenUse(caller.get()), call::reset, onEnd));
         if (!admission.isOk()) {
             stream.end(admission);
             return stream;

@@ -148,7 +148,8 @@ class CoreCallsTest {
 
     @Test
     void retainedBackupCountsUntilItIsReleased() {
-        GrpcCall call = new GrpcCall(calls, new GrpcCall.Origin(1, Credentials.NONE, false, false, false, ""), null);
+        GrpcCall call =
+                new GrpcCall(calls, new GrpcCall.Origin(1, Credentials.NONE, false, false, false, ""), null, null);
         CompletableFuture<Outcome<MaintenanceRequest.Captured>> captured = new CompletableFuture<>();
         call.submit(new MaintenanceRequest.Capture(), 0, (outcome, held) -> captured.complete(outcome));
         assertNull(captured.join().cause());

@@ -43,6 +43,7 @@ class GrpcWatchStreamTest {
             machine.view(),
             thread,
             WatchLimits.of(3 << 19, Duration.ofMinutes(10).toNanos()),
+            new WatchBufferMeters(1 << 20, new Meters()),
             new Meters());
     private final RecordingCall call = new RecordingCall();
     private final Queue<Runnable> connection = new ConcurrentLinkedQueue<>();
@@ -51,7 +52,8 @@ class GrpcWatchStreamTest {
 
     private GrpcWatchStream stream(Executor connectionThread) {
         Headers headers = new Headers(1, 1, () -> 0);
-        GrpcWatchStream.Hooks hooks = new GrpcWatchStream.Hooks(requests::incrementAndGet, ends::incrementAndGet);
+        GrpcWatchStream.Hooks hooks =
+                new GrpcWatchStream.Hooks(requests::incrementAndGet, () -> {}, ends::incrementAndGet);
         return new GrpcWatchStream(dispatcher, call, connectionThread, headers, hooks);
     }
 

@@ -15,6 +15,9 @@ final class RecordingCall extends ServerCallStreamObserver<WatchResponse> {
     Runnable onCancel;
 
     @Override
+    public void setOnReadyThreshold(int bytes) {}
+
+    @Override
     public boolean isReady() {
         return true;
     }

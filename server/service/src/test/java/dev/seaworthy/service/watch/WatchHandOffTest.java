@@ -39,10 +39,15 @@ class WatchHandOffTest {
     /** Hidden from Lincheck, which fails when it walks through objects that refer to the JDK's lambdas. */
     private static final class Fixtures {
         private static final Meters METERS = new Meters();
+        private static final WatchBufferMeters BUFFERS = new WatchBufferMeters(1 << 20, METERS);
         private static final List<StoreView> VIEWS = history();
 
         static List<StoreView> views() {
             return VIEWS;
+        }
+
+        static WatchBufferMeters buffers() {
+            return BUFFERS;
         }
 
         static Meters meters() {
@@ -101,6 +106,9 @@ class WatchHandOffTest {
 
         @Override
         public void complete() {}
+
+        @Override
+        public void abort() {}
     }
 
     private static List<StoreView> history() {
@@ -152,7 +160,8 @@ class WatchHandOffTest {
         public long watchDuringWrites() throws InterruptedException {
             List<StoreView> views = Fixtures.views();
             ManualExecutor watchThread = new ManualExecutor();
-            WatchDispatcher dispatcher = new WatchDispatcher(views.get(0), watchThread, LIMITS, Fixtures.meters());
+            WatchDispatcher dispatcher =
+                    new WatchDispatcher(views.get(0), watchThread, LIMITS, Fixtures.buffers(), Fixtures.meters());
             Client client = new Client();
             dispatcher.submit((core, nowNanos) -> {
                 core.open(client, Credentials.Verified.ANONYMOUS);
