@@ -6,6 +6,7 @@ import static dev.seaworthy.cli.embedded.CounterLogic.metric;
 import static dev.seaworthy.cli.embedded.CounterLogic.number;
 import static dev.seaworthy.cli.embedded.CounterLogic.propose;
 import static dev.seaworthy.cli.embedded.CounterLogic.read;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -40,6 +41,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -140,6 +142,38 @@ class DurableServerTest {
                             .map(RaftServer.MemberInfo::nodeId)
                             .toList());
             assertEquals(301, read(cluster.restart(4)));
+        }
+    }
+
+    @Test
+    void slowQueriesRunOnceWithinTheUsersTimeoutAndDelayNoOther() throws Exception {
+        int slow = 2 * Math.min(16, Math.max(4, Runtime.getRuntime().availableProcessors()));
+        Semaphore begun = new Semaphore(0);
+        CompletableFuture<byte[]> report = new CompletableFuture<>();
+        DurableStateMachine.Factory reports = directory -> new LevelDbCounter(directory) {
+            @Override
+            public byte[] query(byte[] query) {
+                if (query.length == 0) {
+                    return super.query(query);
+                }
+                begun.release();
+                return report.join();
+            }
+        };
+        try (RaftServer server =
+                alone(reports).requestTimeout(Duration.ofMinutes(1)).start()) {
+            propose(server, "add");
+            List<CompletableFuture<byte[]>> answers = IntStream.range(0, slow)
+                    .mapToObj(i -> i == 0 ? server.queryAt(bytes("report"), 1) : server.query(bytes("report")))
+                    .toList();
+            begun.acquire(slow);
+            assertEquals(1, read(server));
+
+            // Longer than the member's timeout of 5 s, and than the 10 s that a client gives other calls.
+            report.completeOnTimeout(bytes("done"), 11, TimeUnit.SECONDS);
+
+            answers.forEach(answer -> assertArrayEquals(bytes("done"), answer.join()));
+            assertEquals(0, begun.availablePermits(), "repetitions");
         }
     }
 

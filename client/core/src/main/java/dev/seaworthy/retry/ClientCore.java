@@ -38,18 +38,27 @@ public final class ClientCore {
     private final SessionCommands commands;
 
     /**
-     * Creates a client without a session.
+     * Creates a client without a session, for a transport that ends every attempt with a reply or a failure.
      *
      * @param members how many members there are to ask, at least 1; the nearest one has position 0
      * @param attemptNanos how long to wait for a member before another one is asked as well; at least 1
      */
     public ClientCore(int members, long attemptNanos) {
+        this(members, attemptNanos, false);
+    }
+
+    /** The same for a transport that loses messages unnoticed, so that a silent member is sent a query again. */
+    public static ClientCore forLossyTransport(int members, long attemptNanos) {
+        return new ClientCore(members, attemptNanos, true);
+    }
+
+    private ClientCore(int members, long attemptNanos, boolean losesReplies) {
         if (members < 1 || attemptNanos < 1) {
             throw new IllegalArgumentException(
                     "need a member and time for an attempt, got " + members + " and " + attemptNanos + " ns");
         }
         choice = new MemberSelector(members, attemptNanos);
-        scheduler = new RetryScheduler(choice, attemptNanos);
+        scheduler = new RetryScheduler(choice, attemptNanos, losesReplies);
         commands = new SessionCommands(scheduler);
     }
 
@@ -84,7 +93,7 @@ public final class ClientCore {
     }
 
     /**
-     * Takes a query; otherwise like {@link #execute}.
+     * Takes a query; otherwise like {@link #execute}. A member that may still be running it is not asked again.
      *
      * @param stale whether the nearest member may answer from its own state as it is
      */

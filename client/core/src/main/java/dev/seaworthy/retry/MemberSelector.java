@@ -1,6 +1,7 @@
 package dev.seaworthy.retry;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Chooses the member to ask. One that has failed is avoided for a while, even if others say that it leads: only this
@@ -9,6 +10,8 @@ import java.util.Arrays;
 final class MemberSelector {
     /** For how many rounds of attempts at all members one is avoided. More than one, so that each gets its turn. */
     private static final int ROUNDS = 5;
+
+    private static final BitSet NONE = new BitSet();
 
     private final long avoidNanos;
     private final long[] avoidedUntilNanos;
@@ -25,17 +28,25 @@ final class MemberSelector {
     }
 
     int leaderOrNearest(long nowNanos) {
-        return leader >= 0 && avoidedUntilNanos[leader] <= nowNanos ? leader : nearest(nowNanos);
+        return leaderOrNearest(nowNanos, NONE);
+    }
+
+    /** @param excluded must leave a member */
+    int leaderOrNearest(long nowNanos, BitSet excluded) {
+        return leader >= 0 && avoidedUntilNanos[leader] <= nowNanos && !excluded.get(leader)
+                ? leader
+                : nearest(nowNanos, excluded);
     }
 
     /** The first member that is not avoided; if all are, the one whose failure is the oldest. */
-    int nearest(long nowNanos) {
-        long limit = Math.max(nowNanos, Arrays.stream(avoidedUntilNanos).min().orElseThrow());
-        int member = 0;
-        while (avoidedUntilNanos[member] > limit) {
-            member++;
+    int nearest(long nowNanos, BitSet excluded) {
+        int best = excluded.nextClearBit(0);
+        for (int member = best; member < members() && avoidedUntilNanos[best] > nowNanos; member++) {
+            if (!excluded.get(member) && avoidedUntilNanos[member] < avoidedUntilNanos[best]) {
+                best = member;
+            }
         }
-        return member;
+        return best;
     }
 
     void setLeader(int member) {

@@ -18,6 +18,8 @@ final class PendingRequest {
     final BitSet notExecuted = new BitSet();
     /** The attempts at store calls that have neither ended nor been cancelled. */
     final List<Send> open = new ArrayList<>();
+    /** The members that have yet to answer an attempt at a user's query, and must not get another. */
+    final BitSet querying = new BitSet();
 
     long deadlineNanos;
     /** After this time, no further attempt begins. */

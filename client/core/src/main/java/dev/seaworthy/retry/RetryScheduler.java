@@ -22,6 +22,7 @@ final class RetryScheduler {
     private static final int WRITE_MARGIN_DIVISOR = 5;
 
     private final long attemptNanos;
+    private final boolean losesReplies;
     private final MemberSelector choice;
     private final TreeMap<Long, PendingRequest> pending = new TreeMap<>();
     private final TreeSet<PendingRequest> alarms = new TreeSet<>(PendingRequest.BY_ALARM);
@@ -29,7 +30,8 @@ final class RetryScheduler {
     private long nowNanos;
     private long lastRequest;
 
-    RetryScheduler(MemberSelector choice, long attemptNanos) {
+    RetryScheduler(MemberSelector choice, long attemptNanos, boolean losesReplies) {
+        this.losesReplies = losesReplies;
         this.choice = choice;
         this.attemptNanos = attemptNanos;
     }
@@ -72,9 +74,17 @@ final class RetryScheduler {
     }
 
     void send(PendingRequest request) {
+        if (request.querying.cardinality() == choice.members()) {
+            // Until one of them fails.
+            request.awaited = null;
+            wakeAt(request, Long.MAX_VALUE);
+            return;
+        }
         MemberCall call = request.operation.nextCall(request);
-        int member =
-                request.policy == RetryPolicy.STALE_READ ? choice.nearest(nowNanos) : choice.leaderOrNearest(nowNanos);
+        int member = request.policy == RetryPolicy.STALE_READ
+                ? choice.nearest(nowNanos, request.querying)
+                : choice.leaderOrNearest(nowNanos, request.querying);
+        request.querying.set(member, call instanceof MemberCall.Query && !losesReplies);
         request.awaited = new Send(request.id, ++request.attempts, member, call, nowNanos, timeoutNanos(request));
         if (call instanceof StoreCall) {
             request.open.add(request.awaited);
@@ -109,6 +119,10 @@ final class RetryScheduler {
         if (request == null || request.notExecuted.get(attempt.attempt())) {
             return;
         }
+        if (request.querying.cardinality() == choice.members() && request.awaited == null) {
+            request.awaited = attempt;
+        }
+        request.querying.clear(attempt.member());
         if (!(reply instanceof StoreReply.WatchUpdate)) {
             request.open.removeIf(it -> it.attempt() == attempt.attempt());
         }

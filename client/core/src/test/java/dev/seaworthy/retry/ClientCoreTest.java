@@ -67,6 +67,28 @@ class ClientCoreTest {
     }
 
     @Test
+    void queryIsSentAgainOnlyToAMemberWhoseAttemptHasEnded() {
+        long deadline = 100 * ATTEMPT;
+        core.query(now, BYTES, false, deadline);
+        List<Send> attempts = new ArrayList<>();
+        for (int member = 0; member < 3; member++) {
+            attempts.add(only(Send.class));
+            assertEquals(deadline - now, attempts.get(member).timeoutNanos());
+            waitForAlarm();
+        }
+        assertEquals(List.of(0, 1, 2), attempts.stream().map(Send::member).toList());
+        assertEquals(List.of(), core.takeEffects());
+        assertEquals(deadline, core.nextDeadlineNanos());
+
+        core.onReply(now, attempts.get(1), DOWN);
+        waitForAlarm();
+        assertEquals(1, only(Send.class).member());
+
+        core.onReply(now, attempts.get(0), new MemberReply.Answered(BYTES));
+        assertInstanceOf(RequestOutcome.Done.class, only(Complete.class).outcome());
+    }
+
+    @Test
     void commandThatGetsNoSessionReportsWhy() {
         core.execute(now, BYTES, 10);
         core.onReply(now, only(Send.class), DOWN);

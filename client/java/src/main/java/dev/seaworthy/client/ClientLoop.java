@@ -202,7 +202,7 @@ public final class ClientLoop {
             attempt.start();
         } else {
             CompletableFuture<Void> unused =
-                    protocol.send(member, send.call()).thenAccept(response -> post(() -> onResponse(send, response)));
+                    protocol.send(member, send).thenAccept(response -> post(() -> onResponse(send, response)));
         }
     }
 

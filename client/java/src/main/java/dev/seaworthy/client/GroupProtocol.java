@@ -9,6 +9,7 @@ import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
@@ -24,7 +25,8 @@ record GroupProtocol(long groupId) implements MemberProtocol {
     private static final Set<Status.Code> FINAL = Set.of(Status.Code.NOT_FOUND, Status.Code.FAILED_PRECONDITION);
 
     @Override
-    public CompletableFuture<Response> send(MemberChannel member, MemberCall call) {
+    public CompletableFuture<Response> send(MemberChannel member, Send attempt) {
+        MemberCall call = attempt.call();
         BiFunction<Throwable, Boolean, Response> failed =
                 (failure, notExecuted) -> onFailure(member, call, failure, notExecuted);
         if (call instanceof MemberCall.Execute execute) {
@@ -34,6 +36,7 @@ record GroupProtocol(long groupId) implements MemberProtocol {
                     .setVersion(execute.version())
                     .build();
             return member.attempt(
+                    attempt,
                     GroupsGrpc.getExecuteMethod(),
                     request,
                     response -> SessionMessages.decode(member, response),
@@ -44,9 +47,11 @@ record GroupProtocol(long groupId) implements MemberProtocol {
                     .setGroup(groupId)
                     .setRequest(SessionMessages.encode(query))
                     .build();
-            return member.attempt(GroupsGrpc.getQueryMethod(), request, response -> decode(member, response), failed);
+            return member.attempt(
+                    attempt, GroupsGrpc.getQueryMethod(), request, response -> decode(member, response), failed);
         }
         return member.attempt(
+                attempt,
                 GroupsGrpc.getOpenMethod(),
                 GroupRequest.newBuilder().setGroup(groupId).build(),
                 response -> SessionMessages.decode(member, response),

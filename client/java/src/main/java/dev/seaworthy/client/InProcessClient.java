@@ -49,7 +49,7 @@ public final class InProcessClient {
         return call(
                 StateMachineGrpc.getQueryMethod(),
                 request,
-                RetryPolicy.STALE_READ,
+                RetryPolicy.WAIT,
                 answer -> answer.getResult().toByteArray());
     }
 

@@ -1,5 +1,7 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.retry.ClientEffect.Send;
+import dev.seaworthy.retry.MemberCall;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
@@ -108,12 +110,13 @@ public final class MemberChannel {
      * @param readFailure also gets whether the call was certainly not executed
      */
     <Q, R> CompletableFuture<MemberProtocol.Response> attempt(
+            Send send,
             MethodDescriptor<Q, R> method,
             Q request,
             Function<R, MemberProtocol.Response> read,
             BiFunction<Throwable, Boolean, MemberProtocol.Response> readFailure) {
         ExecutionTracker certainty = new ExecutionTracker();
-        return unary(method, request, certainty.withTracer(withDeadline(CALL_SECONDS)))
+        return unary(method, request, certainty.withTracer(optionsOf(send)))
                 .handle((response, failure) -> failure == null
                         ? read.apply(response)
                         : readFailure.apply(
@@ -129,6 +132,16 @@ public final class MemberChannel {
 
     void close() {
         channel.shutdownNow();
+    }
+
+    /** A query may take as long as its caller waits. Pings detect a connection that is dead. */
+    private static CallOptions optionsOf(Send attempt) {
+        if (!(attempt.call() instanceof MemberCall.Query)) {
+            return withDeadline(CALL_SECONDS);
+        }
+        return attempt.timeoutNanos() == Send.NO_TIMEOUT
+                ? CallOptions.DEFAULT
+                : CallOptions.DEFAULT.withDeadlineAfter(attempt.timeoutNanos(), TimeUnit.NANOSECONDS);
     }
 
     private static CallOptions withDeadline(long seconds) {

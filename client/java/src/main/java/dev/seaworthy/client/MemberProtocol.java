@@ -1,5 +1,6 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
@@ -17,7 +18,7 @@ interface MemberProtocol {
     record Response(MemberReply reply, long leaderId) {}
 
     /** Sends a call that is not a call of the store. */
-    CompletableFuture<Response> send(MemberChannel member, MemberCall call);
+    CompletableFuture<Response> send(MemberChannel member, Send attempt);
 
     /** The gRPC call for any other call. */
     default Rpc<?, ?> rpcOf(StoreCall call) {

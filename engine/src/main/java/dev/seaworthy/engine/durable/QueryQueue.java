@@ -2,6 +2,7 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.QueryListener;
 import dev.seaworthy.engine.host.ReadOutcome;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -52,6 +53,9 @@ final class QueryQueue {
         while (available && !waiting.isEmpty() && jobs.size() < limits.runningQueriesMax()) {
             Query query = waiting.remove();
             long appliedIndex = host.replica().appliedIndex();
+            if (listeners.get(query.id()) instanceof QueryListener listener) {
+                listener.onQueryStarted();
+            }
             jobs.attempt(
                     "answering a query",
                     () -> answer(query.bytes(), appliedIndex),

@@ -57,7 +57,7 @@ public final class LibraryClient implements SimClient {
         this.scenario = scenario;
         this.world = world;
         this.history = history;
-        core = new ClientCore(scenario.nodes(), timing.spec().retryNanos());
+        core = ClientCore.forLossyTransport(scenario.nodes(), timing.spec().retryNanos());
         process = history.newClient();
     }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.client.concurrent;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,6 +30,7 @@ public final class ElasticPool implements Executor {
     private final long blockedNanos;
     private final ScheduledExecutorService monitor;
     private final ThreadPoolExecutor pool;
+    private final CompletableFuture<Boolean> terminated = new CompletableFuture<>();
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
     /** Counts the running tasks that began after the last check. */
@@ -55,6 +57,7 @@ public final class ElasticPool implements Executor {
                     @Override
                     protected void terminated() {
                         monitor.shutdownNow();
+                        terminated.complete(true);
                     }
                 };
         pool.allowCoreThreadTimeOut(true);
@@ -93,6 +96,15 @@ public final class ElasticPool implements Executor {
         scheduleCheck();
     }
 
+    /** Like {@link #execute}, but drops the task after {@link #shutdown}. */
+    public void executeUnlessShutDown(Runnable task) {
+        try {
+            execute(task);
+        } catch (RejectedExecutionException closed) {
+            // Its owner has ended, and nothing waits for the task.
+        }
+    }
+
     private void scheduleCheck() {
         if (!isCheckScheduled.get() && !pool.getQueue().isEmpty() && !isCheckScheduled.getAndSet(true)) {
             try {
@@ -115,5 +127,13 @@ public final class ElasticPool implements Executor {
     /** Lets the threads end after the tasks that the pool has accepted. */
     public void shutdown() {
         pool.shutdown();
+    }
+
+    /** Waits until they have ended, and returns whether they have. An interrupt does not end the wait, and is kept. */
+    public boolean awaitTermination(Duration timeout) {
+        return terminated
+                .copy()
+                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 }

@@ -16,7 +16,10 @@ public final class Scope {
     private final long clientDeadlineNanos;
 
     /** On the clock of {@link ScopeRegistry#timeoutClockNanos}. */
-    private final long ownDeadlineNanos;
+    private long ownDeadlineNanos;
+
+    /** How much of the member's timeout was left when it was paused; negative while it runs. */
+    private long pausedNanos = -1;
 
     private Timers.Timer timer;
     private Identity user;
@@ -28,12 +31,16 @@ public final class Scope {
         this.timers = timers;
         this.ownDeadlineNanos = ownDeadlineNanos;
         this.clientDeadlineNanos = clientDeadlineNanos;
+        scheduleTimer();
+    }
+
+    private void scheduleTimer() {
         timer = deadlineNanos() == Long.MAX_VALUE ? null : timers.scheduleAt(deadlineNanos(), this::onTimer);
     }
 
     private void onTimer() {
         if (timers.now() < deadlineNanos()) {
-            timer = timers.scheduleAt(deadlineNanos(), this::onTimer);
+            scheduleTimer();
         } else {
             abort(Cause.TIMED_OUT);
         }
@@ -52,6 +59,26 @@ public final class Scope {
     /** When the scope is aborted; {@link Long#MAX_VALUE} for never. Large commands postpone it. */
     public long deadlineNanos() {
         return Math.min(owner.toCoreNanos(ownDeadlineNanos), clientDeadlineNanos);
+    }
+
+    /** Stops this member's timeout until {@link #resumeTimeout}. The client's goes on. */
+    public void pauseTimeout() {
+        if (ownDeadlineNanos != Long.MAX_VALUE) {
+            pausedNanos = Math.max(0, ownDeadlineNanos - owner.timeoutClockNanos());
+            ownDeadlineNanos = Long.MAX_VALUE;
+        }
+    }
+
+    /** Lets this member's timeout go on, if it is paused. The scope must be open. */
+    public void resumeTimeout() {
+        if (pausedNanos >= 0) {
+            ownDeadlineNanos = owner.timeoutClockNanos() + pausedNanos;
+            pausedNanos = -1;
+            if (timer != null) {
+                timer.cancel();
+            }
+            scheduleTimer();
+        }
     }
 
     /** The latest time for a new attempt: after it, a certain rejection is better than an unknown outcome. */

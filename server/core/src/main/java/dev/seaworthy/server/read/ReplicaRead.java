@@ -1,5 +1,6 @@
 package dev.seaworthy.server.read;
 
+import dev.seaworthy.engine.host.QueryListener;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
@@ -101,9 +102,25 @@ public final class ReplicaRead {
             // The replica would keep the request in memory until the snapshot is loaded, also after the call has ended.
             server.timers().scheduleAfter(server.limits().calls().pauseNanos(), this::attempt);
         } else if (serializable) {
-            server.replica().readAt(query, 0, this::onOutcome);
+            server.replica().readAt(query, 0, new Attempt());
         } else {
-            server.replica().read(query, this::onOutcome);
+            server.replica().read(query, new Attempt());
+        }
+    }
+
+    /** Only the client's timeout applies to the time that a user's database takes. */
+    private final class Attempt implements QueryListener {
+        @Override
+        public void onQueryStarted() {
+            scope.pauseTimeout();
+        }
+
+        @Override
+        public void onOutcome(ReadOutcome outcome) {
+            if (!ended) {
+                scope.resumeTimeout();
+            }
+            ReplicaRead.this.onOutcome(outcome);
         }
     }
 

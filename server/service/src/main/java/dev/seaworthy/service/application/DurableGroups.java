@@ -41,7 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -103,18 +102,10 @@ public final class DurableGroups implements GroupApplication.Factory {
                 lanes.put(lane, newPool(lane.name().toLowerCase(Locale.ROOT) + "-" + nodeId, isUrgent));
             }
             ElasticPool files = newPool("files-" + nodeId, true);
-            return new Pools((lane, job) -> execute(lanes.get(lane), job), files, () -> {
+            return new Pools((lane, job) -> lanes.get(lane).executeUnlessShutDown(job), files, () -> {
                 lanes.values().forEach(ElasticPool::shutdown);
                 files.shutdown();
             });
-        }
-
-        private static void execute(ElasticPool pool, Runnable job) {
-            try {
-                pool.execute(job);
-            } catch (RejectedExecutionException closed) {
-                // The databases are closed, and no replica waits for the job.
-            }
         }
 
         private static ElasticPool newPool(String name, boolean isUrgent) {

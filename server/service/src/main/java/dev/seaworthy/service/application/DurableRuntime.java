@@ -1,5 +1,6 @@
 package dev.seaworthy.service.application;
 
+import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableLimits;
@@ -18,6 +19,7 @@ import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.state.StateDirectory;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -33,10 +35,14 @@ public final class DurableRuntime implements AutoCloseable {
     /** Queries wait for the disk, so even a small machine gains from several threads. */
     private static final int QUERY_THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
+    /** A query that takes longer no longer counts towards those. */
+    private static final Duration BLOCKED = Duration.ofMillis(100);
+
     private final long nodeId;
     private final Path data;
 
     private final LaneThreads<StateWorkers.Lane> lanes;
+    private final ElasticPool queries;
     private final ManagedDatabase database;
     private final DirectoryLock lock;
     private final DurableApplication application;
@@ -52,10 +58,9 @@ public final class DurableRuntime implements AutoCloseable {
             long nodeId, Path data, DurableStateMachine.Factory factory, Meters meters, Executor replica) {
         this.nodeId = nodeId;
         this.data = data;
-        lanes = new LaneThreads<>(
-                StateWorkers.Lane.class,
-                lane -> lane == StateWorkers.Lane.QUERY ? QUERY_THREADS : 1,
-                lane -> "seaworthy-state-" + lane + "-" + nodeId);
+        lanes = new LaneThreads<>(StateWorkers.Lane.class, lane -> 1, lane -> "seaworthy-state-" + lane + "-" + nodeId);
+        queries = new ElasticPool(
+                "seaworthy-state-query-" + nodeId, QUERY_THREADS, DurableLimits.DEFAULT.runningQueriesMax(), BLOCKED);
         database = new ManagedDatabase(
                 data.resolve(StateDirectory.NAME),
                 task -> DaemonThreads.daemon("seaworthy-state-close-" + nodeId, task)
@@ -65,7 +70,7 @@ public final class DurableRuntime implements AutoCloseable {
                 "The member halts: correct the code or the disk, and start it again",
                 new DurableMeters(meters));
         DurablePorts ports =
-                new DurablePorts(factory, database.files(), database.workers(lanes::execute, replica), events);
+                new DurablePorts(factory, database.files(), database.workers(this::execute, replica), events);
         lock = DirectoryLock.acquire(data);
         try {
             RuntimeMarker.require(data, RuntimeMarker.SERVER);
@@ -85,6 +90,14 @@ public final class DurableRuntime implements AutoCloseable {
                 "node {}: opened the durable state machine at entry {}",
                 nodeId,
                 application.database().lastCommand());
+    }
+
+    private void execute(StateWorkers.Lane lane, Runnable job) {
+        if (lane == StateWorkers.Lane.QUERY) {
+            queries.executeUnlessShutDown(job);
+        } else {
+            lanes.execute(lane, job);
+        }
     }
 
     /** The state machine for the replica. */
@@ -107,6 +120,7 @@ public final class DurableRuntime implements AutoCloseable {
     public void close() {
         CompletableFuture<Void> unlocked = database.close().thenRun(lock::close);
         lanes.shutdown();
+        queries.shutdown();
         if (!unlocked.thenApply(done -> true)
                 .completeOnTimeout(false, ManagedDatabase.CLOSE_SECONDS, TimeUnit.SECONDS)
                 .join()) {

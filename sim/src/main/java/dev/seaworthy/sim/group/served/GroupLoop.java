@@ -50,7 +50,7 @@ final class GroupLoop {
         this.nodes = nodes;
         world = network.world;
         int timeouts = groupId == GroupCatalog.GROUP_ID ? CATALOG_ATTEMPT_TIMEOUTS : ATTEMPT_TIMEOUTS;
-        core = new ClientCore(nodes.size(), timeouts * world.timeoutNanos());
+        core = ClientCore.forLossyTransport(nodes.size(), timeouts * world.timeoutNanos());
     }
 
     /** @param request hands the request to the core, and returns its number */

@@ -50,6 +50,12 @@ public final class ProcessOracle {
 
     /** How many queries its database runs. Their calls may have ended. */
     private int databaseQueries;
+
+    /** Whether it has run one since the last run of the core, and when that was. */
+    private boolean hasQueried;
+
+    private long lastRunNanos;
+
     /** Until when the query of a call that has ended may still take a place in the database's queue. */
     private long abandonedQueryUntilNanos = -1;
 
@@ -86,6 +92,7 @@ public final class ProcessOracle {
     /** @param change 1 when the database begins a query, and -1 when it has ended one */
     public void countDatabaseQueries(int change) {
         databaseQueries += change;
+        hasQueried = true;
     }
 
     /** It relays a write on a connection that a fault has broken or delayed, with an effect until this time. */
@@ -126,6 +133,7 @@ public final class ProcessOracle {
                     && (databaseQueries > 0 || call.arrivedNanos <= abandonedQueryUntilNanos)
                     && (cluster.localNanosMax(node, cluster.now() - call.arrivedNanos) > waitMaxNanos
                             || !cluster.spec().hasAmpleCapacity());
+            checkQueryTimeout(call);
             if (call.cancelled || outcome.cause() == Cause.TIMED_OUT) {
                 abandonedQueryUntilNanos = cluster.now() + waitMaxNanos;
             }
@@ -143,8 +151,32 @@ public final class ProcessOracle {
         }
     }
 
+    /** The query of a call is known to run if the database has one for each open call, and none was abandoned. */
+    private void checkQueryTimeout(CallRecord<?> call) {
+        long tookNanos = cluster.localNanosMax(node, cluster.now() - call.arrivedNanos);
+        if (call.outcome.cause() == Cause.TIMED_OUT
+                && tookNanos < call.call.timeoutNanos() / 100 * CallRecord.TIMED_OUT_PERCENT
+                && abandonedQueryUntilNanos < 0
+                && databaseQueries
+                        >= Stream.concat(open.stream(), arrived.stream())
+                                .filter(ProcessOracle::isQuery)
+                                .count()) {
+            call.report(cluster, CALL_OUTCOME, "QUERY_CUT_OFF", "has timed out in the database before its deadline");
+        }
+    }
+
+    private static boolean isQuery(CallRecord<?> call) {
+        return call.request() instanceof ApplicationRequest.Query;
+    }
+
     /** The core has run at this time of its own clock. */
     public void ran(long localNanos) {
+        if (hasQueried) {
+            // The time in a user's database counts for the client's timeout, but not for the member's.
+            open.stream().filter(ProcessOracle::isQuery).forEach(call -> postpone(call, localNanos - lastRunNanos));
+        }
+        hasQueried = databaseQueries > 0;
+        lastRunNanos = localNanos;
         for (CallRecord<?> call : arrived) {
             call.startedNanos = localNanos;
             leaderLoss.started(call);
@@ -185,16 +217,17 @@ public final class ProcessOracle {
             return;
         }
         if (incompleteIndex != 0) {
-            for (CallRecord<?> call : open) {
-                long clientNanos = Math.min(call.call.timeoutNanos(), Long.MAX_VALUE - call.startedNanos);
-                call.deadlineNanos +=
-                        Math.min(localNanos - lastStepNanos, call.startedNanos + clientNanos - call.deadlineNanos);
-            }
+            open.forEach(call -> postpone(call, localNanos - lastStepNanos));
         }
 
         incompleteIndex = steppedIndex > applied ? steppedIndex : 0;
         steppedIndex = 0;
         lastStepNanos = localNanos;
+    }
+
+    private static void postpone(CallRecord<?> call, long nanos) {
+        long clientNanos = Math.min(call.call.timeoutNanos(), Long.MAX_VALUE - call.startedNanos);
+        call.deadlineNanos += Math.min(nanos, call.startedNanos + clientNanos - call.deadlineNanos);
     }
 
     private void checkDeadlines(long localNanos) {
