@@ -9,11 +9,13 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.host.BackgroundRestore;
 import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.TransferOutcome;
@@ -202,7 +204,7 @@ public final class RaftNode implements AutoCloseable {
                 wanted.internalLimits);
         replica = new Replica(
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
-                new Ports(disk.log(), disk.snapshots(), transport, logged, observer),
+                new Ports(disk.log(), disk.snapshots(), transport, BackgroundRestore.of(logged), observer),
                 disk.takeRestored(),
                 wanted.service == null
                         ? DigestChecker.addTo(
@@ -381,8 +383,11 @@ public final class RaftNode implements AutoCloseable {
     public CompletableFuture<CapturedState> capture() {
         return captures.submit(
                 0,
-                (it, callback) -> callback.accept(
-                        new CapturedState(new EntryId(it.core().term(), it.appliedIndex()), stateMachine.snapshot())));
+                (it, callback) -> new ReplicaControl(it)
+                        .whenLoaded(
+                                () -> callback.accept(new CapturedState(
+                                        new EntryId(it.core().term(), it.appliedIndex()), stateMachine.snapshot())),
+                                () -> callback.accept(null)));
     }
 
     /** Takes a snapshot and yields its last index, or nothing if the node stops first or is overloaded. */

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** A counter: a command is a number to add, and every answer is the count. Throws on invalid commands. */
-final class CounterMachine implements StateMachine {
+class CounterMachine implements StateMachine {
     /** An invalid command. */
     static final byte[] POISON = {'p', 'o', 'i', 's', 'o', 'n'};
 

@@ -18,10 +18,12 @@ import dev.seaworthy.node.transport.Certificates;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportStatus;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -169,6 +171,39 @@ class RaftNodeTest {
         assertTrue(installed.take().index() >= 20);
         long count = cluster.add(1);
         assertEquals(count, cluster.count(behind));
+    }
+
+    @Test
+    void followerCountsTowardsTheQuorumWhileItRestoresASnapshot() throws Exception {
+        cluster.with(it -> it.snapshotEntries(20).limits(Cluster.limits(2))).startAll(3);
+        cluster.add(1);
+        long leader = cluster.leader();
+        long behind = leader % 3 + 1;
+        cluster.kill(behind);
+        for (int i = 0; i < 60; i++) {
+            cluster.add(1);
+        }
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        CounterMachine slow = new CounterMachine() {
+            @Override
+            public void restore(InputStream in) throws IOException {
+                begun.complete(null);
+                mayEnd.join();
+                super.restore(in);
+            }
+        };
+        RaftNode restoring = cluster.with(it -> it.stateMachine(slow)).start(behind);
+        begun.get();
+        cluster.kill(behind % 3 + 1);
+
+        CompletableFuture<CapturedState> captured = restoring.capture();
+        long count = cluster.add(1);
+
+        assertFalse(captured.isDone(), "the state machine is in use");
+        mayEnd.complete(null);
+        assertEquals(count, cluster.count(behind));
+        assertTrue(captured.get().last().index() >= 20);
     }
 
     @Test

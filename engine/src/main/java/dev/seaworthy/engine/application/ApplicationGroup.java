@@ -19,11 +19,7 @@ public record ApplicationGroup(
         implements GroupApplication {
     @Override
     public StateMachine stateMachine() {
-        // The snapshot of an application on disk is only an index. While one in memory is restored on another thread,
-        // the extensions read nothing but its immutable view, and act on that only as a leader that has caught up.
-        return application instanceof ApplicationStateMachine
-                ? GroupApplication.of(application).stateMachine()
-                : application;
+        return application;
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.seaworthy.engine.application;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.host.IncrementalWork;
+import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandHandler;
@@ -12,6 +14,7 @@ import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.RetainedAnswers;
+import dev.seaworthy.engine.session.SessionLoader;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotOutput;
 import dev.seaworthy.engine.session.StateDigest;
@@ -28,7 +31,7 @@ import java.util.Optional;
  * <p>While the {@link ApplicationView} is the initial one, a snapshot is that of a {@link SessionedStateMachine}, as in
  * release 0.2.0. Otherwise the byte 3 and the view precede it. Not thread safe.
  */
-public final class ApplicationStateMachine implements HostedApplication, Digested {
+public final class ApplicationStateMachine implements HostedApplication, IncrementalWork, Digested {
     /** The first byte of the snapshots of a durable application, which this class cannot restore. */
     public static final byte DURABLE_FORMAT = 'D';
 
@@ -156,10 +159,20 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
 
     @Override
     public void restore(InputStream stream) throws IOException {
+        load(stream).install();
+    }
+
+    @Override
+    public SnapshotLoader snapshotLoader() {
+        return this::load;
+    }
+
+    /** Restores the user's state machine, and leaves all that the replica's thread reads meanwhile to the installer. */
+    private SnapshotLoader.Installer load(InputStream stream) throws IOException {
         BufferedInputStream in = new BufferedInputStream(stream);
         in.mark(1);
         int format = in.read();
-        ApplicationView restored = ApplicationView.INITIAL;
+        ApplicationView restored;
         if (format == DURABLE_FORMAT) {
             throw new IllegalArgumentException(
                     "the cluster's state machine is a DurableStateMachine, but this member's is in"
@@ -167,10 +180,14 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
         } else if (format == FORMAT_WITH_VIEW) {
             restored = requireSupported(ApplicationView.read(new DataInputStream(in)));
         } else {
+            restored = ApplicationView.INITIAL;
             in.reset();
         }
-        sessions.restore(in);
-        view = restored;
+        SnapshotLoader.Installer ofSessions = new SessionLoader(sessions).load(in);
+        return () -> {
+            ofSessions.install();
+            view = restored;
+        };
     }
 
     @Override

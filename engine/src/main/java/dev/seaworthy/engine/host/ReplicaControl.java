@@ -73,6 +73,16 @@ public final class ReplicaControl {
         return replica.parts().applier().isLoading();
     }
 
+    /** Runs {@code use} as soon as the state machine may be used, or else {@code failed} when the replica halts. */
+    public void whenLoaded(Runnable use, Runnable failed) {
+        if (isLoading()) {
+            replica.readAt(
+                    PendingReads.BARRIER, 0, outcome -> (outcome instanceof ReadOutcome.Answered ? use : failed).run());
+        } else {
+            use.run();
+        }
+    }
+
     /**
      * Evicts entries from memory. Entries that are not yet committed and durable always stay.
      *

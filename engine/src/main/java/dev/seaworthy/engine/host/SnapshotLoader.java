@@ -29,7 +29,8 @@ public interface SnapshotLoader {
     }
 
     /**
-     * Reads a snapshot without reading or changing the state machine's state.
+     * Reads a snapshot. It may change only what the replica's thread does not use during a load, such as a user's state
+     * machine.
      *
      * @throws IOException if the bytes cannot be read
      * @throws IllegalArgumentException if they are not a valid snapshot

@@ -7,7 +7,8 @@ import java.io.InputStream;
  * The application that the log drives. Its state must be a deterministic function of the commands applied so far: no
  * clock, no randomness, no outside state.
  *
- * <p>Called only on the replica's thread. The views it returns are written on another thread.
+ * <p>Called by one thread at a time, and each call sees the effects of the earlier ones. That is the replica's thread,
+ * except for {@link #restore}. The views it returns are written on another thread.
  */
 public interface StateMachine {
     /**
@@ -40,7 +41,8 @@ public interface StateMachine {
     SnapshotView snapshot();
 
     /**
-     * Replaces the whole state with that of a snapshot.
+     * Replaces the whole state with that of a snapshot. This may take long: a running replica uses another thread for
+     * it, and meanwhile votes and stores entries, but calls no other method.
      *
      * @param in the bytes that a {@link SnapshotView} of the same kind of state machine wrote
      * @throws IOException if they cannot be read

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.session;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.host.DefensiveCopies;
+import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.Session.Answer;
@@ -152,6 +153,11 @@ public final class SessionedStateMachine implements StateMachine, Digested {
 
     @Override
     public void restore(InputStream stream) throws IOException {
+        load(stream).install();
+    }
+
+    /** Restores the inner state machine, and leaves the sessions to the installer. */
+    SnapshotLoader.Installer load(InputStream stream) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(stream, BUFFER_BYTES);
         SnapshotInput in = new SnapshotInput(buffered);
         in.version(VERSION);
@@ -159,9 +165,11 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         long time = in.number("timeNanos", 0, Long.MAX_VALUE);
         SessionTable restored = SessionTable.read(in, limits, index, time);
         inner.restore(buffered); // first: if it refuses, nothing has changed yet
-        table = restored;
-        lastApplied = index;
-        timeNanos = time;
+        return () -> {
+            table = restored;
+            lastApplied = index;
+            timeNanos = time;
+        };
     }
 
     /** Index of the last command seen, whether or not it reached the inner state machine. */

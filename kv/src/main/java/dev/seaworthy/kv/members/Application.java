@@ -6,6 +6,8 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.host.IncrementalWork;
+import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import java.io.IOException;
@@ -70,6 +72,12 @@ final class Application {
                 out.write(piece);
             }
         };
+    }
+
+    /** Does as much of {@link #restore} as may run on another thread. */
+    SnapshotLoader.Installer load(InputStream in) throws IOException {
+        SnapshotLoader loader = IncrementalWork.of(machine).snapshotLoader();
+        return loader == null ? () -> restore(in) : loader.load(in);
     }
 
     /** Reads the state to the end of the stream. */

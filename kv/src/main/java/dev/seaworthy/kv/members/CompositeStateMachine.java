@@ -218,17 +218,14 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         return this::load;
     }
 
-    /** Leaves the application to the installer, because a user's state machine is confined to the replica's thread. */
     private SnapshotLoader.Installer load(InputStream stream) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(stream);
         int version = readVersion(buffered);
         Loaded loaded = read(buffered, version);
+        SnapshotLoader.Installer ofApplication =
+                version == VERSION ? this::requireNoApplicationState : application.load(buffered);
         return () -> {
-            if (version == VERSION) {
-                requireNoApplicationState();
-            } else {
-                application.restore(buffered); // first: if it refuses, nothing has changed yet
-            }
+            ofApplication.install(); // first: if it refuses, nothing has changed yet
             install(loaded);
         };
     }

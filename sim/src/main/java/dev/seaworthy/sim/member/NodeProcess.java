@@ -12,6 +12,7 @@ import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.MemberHealth;
 import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.engine.host.BackgroundRestore;
 import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
@@ -139,12 +140,14 @@ final class NodeProcess {
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);
         ReplicaObserver observer = node.monitor().started(restored, options);
-        if (core == null && node.application() == null && node.isNewest()) {
-            // As a RaftNode: it has the features that the monitor was told of, but does not announce them as bits.
+        boolean isRaftNode = core == null && node.application() == null && node.isNewest();
+        if (isRaftNode) {
+            // It has the features that the monitor was told of, but does not announce them as bits.
             options = cluster.options(node.member(), incarnation, node.capabilities());
             extensions = List.of(FeatureNegotiator.withApplicationBits());
         }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
+        hosted = isRaftNode ? BackgroundRestore.of(hosted) : hosted;
         Ports ports = new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, observer);
         replica = new Replica(options, ports, restored, extensions);
     }

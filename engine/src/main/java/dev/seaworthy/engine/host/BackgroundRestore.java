@@ -1,22 +1,21 @@
-package dev.seaworthy.engine.group;
+package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.digest.DigestSource;
-import dev.seaworthy.engine.host.IncrementalWork;
-import dev.seaworthy.engine.host.SnapshotLoader;
-import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.engine.host.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Restores a leader's snapshot on a thread of the store, so that a large one does not hold up the other groups. The
- * replica does not call the state machine in the meantime.
+ * Restores a leader's snapshot on a thread of the store, so that a large one holds up neither the replica's messages
+ * nor other groups. The replica does not call the state machine in the meantime. Not part of the supported API.
  */
-record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader)
+public record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader)
         implements StateMachine, IncrementalWork, DigestSource.Provider {
-    /** For a state machine that only its replica uses. */
-    static StateMachine of(StateMachine machine) {
+    /** For a state machine that only its replica uses. One that has a loader is returned as it is. */
+    public static StateMachine of(StateMachine machine) {
+        if (IncrementalWork.of(machine).snapshotLoader() != null) {
+            return machine;
+        }
         return new BackgroundRestore(machine, in -> {
             machine.restore(in);
             return () -> {};
@@ -24,7 +23,7 @@ record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader)
     }
 
     /** For one that the host's thread reads at any time: the other thread only reads the file. */
-    static StateMachine ofShared(StateMachine machine) {
+    public static StateMachine ofShared(StateMachine machine) {
         return new BackgroundRestore(machine, in -> {
             byte[] content = in.readAllBytes();
             return () -> machine.restore(new ByteArrayInputStream(content));
