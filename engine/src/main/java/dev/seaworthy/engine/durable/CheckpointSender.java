@@ -54,7 +54,12 @@ final class CheckpointSender implements CheckpointListener {
     /** Null if there is no complete checkpoint. */
     private Manifest manifest;
 
-    private boolean creating;
+    /** When the checkpoint was requested that is being created; {@link Long#MAX_VALUE} if none is. */
+    private long creatingSinceNanos = Long.MAX_VALUE;
+
+    /** After how long that counts as hung. It follows the longest that has succeeded, so a slow one is tried again. */
+    private long hungAfterNanos;
+
     private long failingUntilNanos = Long.MIN_VALUE;
     private long retryNanos;
 
@@ -71,6 +76,8 @@ final class CheckpointSender implements CheckpointListener {
             JobLane transfers,
             DurableLimits limits) {
         stalledChecksMax = limits.stalledTimeoutsMax();
+        hungAfterNanos =
+                Math.max(stalledChecksMax, 2 * IDLE_CHECKS_MAX) * host.limits().electionTimeoutMaxNanos();
         this.host = host;
         this.files = files;
         this.scheduler = scheduler;
@@ -79,15 +86,23 @@ final class CheckpointSender implements CheckpointListener {
 
     /** Whether members will need entries that a snapshot up to this index would drop. */
     boolean needsLog(long snapshotIndex) {
-        return (creating || manifest != null)
+        return (isCreating() && !isHung() || manifest != null)
                 && receivers.values().stream()
                         .anyMatch(receiver ->
                                 receiver.stalledChecks < stalledChecksMax && receiver.matchIndex < snapshotIndex);
     }
 
-    /** Whether a checkpoint was damaged, or several have failed, recently. The cause may pass, so this expires. */
+    /** Whether a checkpoint hangs, or recently one was damaged or several have failed. Those causes may pass. */
     boolean isFailing() {
-        return host.now() < failingUntilNanos;
+        return host.now() < failingUntilNanos || isHung();
+    }
+
+    private boolean isCreating() {
+        return creatingSinceNanos != Long.MAX_VALUE;
+    }
+
+    private boolean isHung() {
+        return isCreating() && host.now() - creatingSinceNanos > hungAfterNanos;
     }
 
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
@@ -104,8 +119,8 @@ final class CheckpointSender implements CheckpointListener {
         if (manifest != null && manifest.coveredIndex() < wantedIndex) {
             discard();
         }
-        if (manifest == null && !creating && host.now() >= retryNanos) {
-            creating = true;
+        if (manifest == null && !isCreating() && host.now() >= retryNanos) {
+            creatingSinceNanos = host.now();
             scheduler.checkpointForMembers(this);
         } else if (manifest != null && manifest.id() != knownId) {
             host.send(from, ExtensionMessage.MANIFEST_REPLY, manifest);
@@ -114,7 +129,8 @@ final class CheckpointSender implements CheckpointListener {
 
     @Override
     public void onComplete(Manifest complete, Path directory) {
-        creating = false;
+        hungAfterNanos = Math.max(hungAfterNanos, 2 * (host.now() - creatingSinceNanos));
+        creatingSinceNanos = Long.MAX_VALUE;
         failingUntilNanos = Long.MIN_VALUE;
         manifest = complete;
         receivers.keySet().forEach(member -> host.send(member, ExtensionMessage.MANIFEST_REPLY, complete));
@@ -122,7 +138,7 @@ final class CheckpointSender implements CheckpointListener {
 
     @Override
     public void onFailure(Throwable cause) {
-        creating = false;
+        creatingSinceNanos = Long.MAX_VALUE;
         retryNanos = host.now() + IDLE_CHECKS_MAX * host.core().quorumTimeoutNanos();
         if (++failures >= FAILURES_MAX || cause instanceof DamagedCheckpointException) {
             // The receiver needs another leader. Halting instead could cost the quorum.
@@ -203,7 +219,7 @@ final class CheckpointSender implements CheckpointListener {
         receiver.smallestLag = Math.min(lag, receiver.smallestLag);
         boolean hasInstalled = peer.matchIndex() >= receiver.wantedIndex;
         // A member with a hung disk keeps asking, and would fill the leader's disk with log.
-        if (hasInstalled || creating) {
+        if (hasInstalled || isCreating()) {
             receiver.stalledChecks = 0;
         } else if (++receiver.stalledChecks == stalledChecksMax) {
             host.probe(DurableProbe.RECEIVER_STALLED);
