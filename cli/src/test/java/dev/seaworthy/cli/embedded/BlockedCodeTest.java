@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,6 +133,42 @@ class BlockedCodeTest {
                 assertEquals(2, add(client.group(HEALTHY_GROUP)));
                 assertEquals(
                         2, number(client.group(HEALTHY_GROUP).query(bytes("")).join()));
+            } finally {
+                released.countDown();
+            }
+        }
+    }
+
+    @Test
+    void blockedConcurrentListenersDelayNoOtherGroup() throws Exception {
+        CountDownLatch notified = new CountDownLatch(1);
+        LongFunction<LeadershipListener> listeners = group -> new LeadershipListener() {
+            @Override
+            public void onLeadershipGained(long term) {
+                if (group == HEALTHY_GROUP) {
+                    notified.countDown();
+                } else {
+                    block();
+                }
+            }
+
+            @Override
+            public void onLeadershipLost(long term) {}
+        };
+        try (var cluster = EmbeddedGroupCluster.start(
+                        home,
+                        1,
+                        (id, host) -> host.stateMachines(group -> new MemoryCounter())
+                                .leadershipListeners(listeners)
+                                .concurrentListeners());
+                var client = new GroupClient(cluster.connectOptions())) {
+            try {
+                for (long group = 1; group <= HEALTHY_GROUP; group++) {
+                    client.createGroup(group, List.of(1L)).join();
+                }
+
+                assertTrue(allBlocked.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+                assertTrue(notified.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
             } finally {
                 released.countDown();
             }

@@ -108,7 +108,7 @@ public final class GroupServer implements AutoCloseable {
     GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         threads = new ServerThreads(wanted.nodeId);
         resources.add(threads::shutdown);
-        listenerThread = new ListenerThread(wanted.nodeId);
+        listenerThread = new ListenerThread(wanted.nodeId, wanted.concurrentListeners);
         leadership = new LeadershipNotifier(listenerThread);
         wanted.leadershipListeners.forEach(leadership::add);
         long budgetBytes = wanted.options.memoryPartBytes();

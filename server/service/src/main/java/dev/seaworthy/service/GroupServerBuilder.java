@@ -62,6 +62,7 @@ public final class GroupServerBuilder {
     boolean plaintextAnywhere;
     HostOptions options = HostOptions.DEFAULT;
     DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
+    boolean concurrentListeners;
     ClientLimits clientLimits = ClientLimits.DEFAULT;
     HostListener listener = HostListener.NONE;
     LongFunction<? extends StateMachine> inMemory;
@@ -252,6 +253,15 @@ public final class GroupServerBuilder {
      */
     public GroupServerBuilder leadershipListeners(LongFunction<? extends LeadershipListener> listeners) {
         leadershipListeners.add(Objects.requireNonNull(listeners, "listeners"));
+        return this;
+    }
+
+    /**
+     * Lets the calls of listeners for different groups run concurrently, so that one that blocks delays only its own
+     * group. The calls for each group stay in order. State that listeners share must then be thread-safe.
+     */
+    public GroupServerBuilder concurrentListeners() {
+        concurrentListeners = true;
         return this;
     }
 

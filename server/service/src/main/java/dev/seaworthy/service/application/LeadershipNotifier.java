@@ -5,18 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 
 /** Passes the leaderships of a member, or of a host's replicas, to users' listeners. Thread-safe. */
 public final class LeadershipNotifier {
-    /** A term that this process leads, and the listeners that know of it. */
-    private record Leadership(long term, List<LeadershipListener> listeners) {}
+    /** A term that this process leads, and its listeners. Each is null until its factory has returned. */
+    private record Leadership(long term, List<AtomicReference<LeadershipListener>> listeners) {}
 
     private final ListenerThread thread;
-    private volatile boolean hasListeners;
 
-    // Only that thread uses what follows.
+    // This object's lock guards what follows.
     private final List<LongFunction<? extends LeadershipListener>> factories = new ArrayList<>();
     private final Map<Long, Leadership> byGroup = new TreeMap<>();
 
@@ -26,25 +27,35 @@ public final class LeadershipNotifier {
     }
 
     /** Adds what gives the listener for each leadership, by its group. That includes those that began earlier. */
-    public void add(LongFunction<? extends LeadershipListener> factory) {
-        hasListeners = true;
-        thread.post(() -> {
-            factories.add(factory);
-            byGroup.keySet().forEach(groupId -> notifyGain(groupId, factory));
-        });
+    public synchronized void add(LongFunction<? extends LeadershipListener> factory) {
+        factories.add(factory);
+        byGroup.keySet().forEach(groupId -> notifyGain(groupId, factory));
     }
 
-    public boolean hasListeners() {
-        return hasListeners;
+    public synchronized boolean hasListeners() {
+        return !factories.isEmpty();
     }
 
     private void notifyGain(long groupId, LongFunction<? extends LeadershipListener> factory) {
         Leadership leadership = byGroup.get(groupId);
-        thread.call(() -> {
-            LeadershipListener listener = Objects.requireNonNull(factory.apply(groupId), "the leadership listener");
-            leadership.listeners().add(listener);
-            listener.onLeadershipGained(leadership.term());
+        AtomicReference<LeadershipListener> listener = new AtomicReference<>();
+        leadership.listeners().add(listener);
+        thread.post(groupId, () -> {
+            listener.set(Objects.requireNonNull(factory.apply(groupId), "the leadership listener"));
+            listener.get().onLeadershipGained(leadership.term());
         });
+    }
+
+    private synchronized void onGained(long groupId, long term) {
+        byGroup.put(groupId, new Leadership(term, new ArrayList<>()));
+        factories.forEach(factory -> notifyGain(groupId, factory));
+    }
+
+    private synchronized void onLost(long groupId, long term) {
+        for (AtomicReference<LeadershipListener> listener :
+                byGroup.remove(groupId).listeners()) {
+            thread.post(groupId, () -> Optional.ofNullable(listener.get()).ifPresent(it -> it.onLeadershipLost(term)));
+        }
     }
 
     /** Returns the listener for the replica of a group, which does not block. A member may name any group. */
@@ -52,17 +63,12 @@ public final class LeadershipNotifier {
         return new LeadershipListener() {
             @Override
             public void onLeadershipGained(long term) {
-                thread.post(() -> {
-                    byGroup.put(groupId, new Leadership(term, new ArrayList<>()));
-                    factories.forEach(factory -> notifyGain(groupId, factory));
-                });
+                onGained(groupId, term);
             }
 
             @Override
             public void onLeadershipLost(long term) {
-                thread.post(() -> byGroup.remove(groupId)
-                        .listeners()
-                        .forEach(listener -> thread.call(() -> listener.onLeadershipLost(term))));
+                onLost(groupId, term);
             }
         };
     }

@@ -11,14 +11,14 @@ public final class MemberListeners implements ClusterListener, AutoCloseable {
     private final ListenerThread thread;
     private final LeadershipNotifier leadership;
 
-    // Only that thread uses what follows.
+    // This object's lock guards what follows.
     private final List<ClusterListener> listeners = new ArrayList<>();
     private Consumer<ClusterListener> lastLeader = listener -> {};
     private Consumer<ClusterListener> lastMembers = listener -> {};
 
     /** Creates an instance without listeners. */
     public MemberListeners(long nodeId) {
-        thread = new ListenerThread(nodeId);
+        thread = new ListenerThread(nodeId, /* groupsAreIndependent= */ false);
         leadership = new LeadershipNotifier(thread);
     }
 
@@ -31,32 +31,26 @@ public final class MemberListeners implements ClusterListener, AutoCloseable {
         leadership.add(groupId -> listener);
     }
 
-    public void addClusterListener(ClusterListener listener) {
-        thread.post(() -> {
-            listeners.add(listener);
-            thread.call(() -> lastMembers.accept(listener));
-            thread.call(() -> lastLeader.accept(listener));
-        });
+    public synchronized void addClusterListener(ClusterListener listener) {
+        listeners.add(listener);
+        post(lastMembers, listener);
+        post(lastLeader, listener);
     }
 
     @Override
-    public void onLeaderChanged(long leaderId, long term) {
-        thread.post(() -> {
-            lastLeader = listener -> listener.onLeaderChanged(leaderId, term);
-            notifyListeners(lastLeader);
-        });
+    public synchronized void onLeaderChanged(long leaderId, long term) {
+        lastLeader = listener -> listener.onLeaderChanged(leaderId, term);
+        listeners.forEach(listener -> post(lastLeader, listener));
     }
 
     @Override
-    public void onMembersChanged(List<Long> voters, List<Long> learners) {
-        thread.post(() -> {
-            lastMembers = listener -> listener.onMembersChanged(voters, learners);
-            notifyListeners(lastMembers);
-        });
+    public synchronized void onMembersChanged(List<Long> voters, List<Long> learners) {
+        lastMembers = listener -> listener.onMembersChanged(voters, learners);
+        listeners.forEach(listener -> post(lastMembers, listener));
     }
 
-    private void notifyListeners(Consumer<ClusterListener> event) {
-        listeners.forEach(listener -> thread.call(() -> event.accept(listener)));
+    private void post(Consumer<ClusterListener> event, ClusterListener listener) {
+        thread.post(0, () -> event.accept(listener));
     }
 
     /** See {@link ListenerThread#close}. */

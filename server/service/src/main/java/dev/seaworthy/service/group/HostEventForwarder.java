@@ -1,5 +1,6 @@
 package dev.seaworthy.service.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.application.ListenerThread;
@@ -30,28 +31,28 @@ public final class HostEventForwarder implements HostListener {
         if (leaderId != 0) {
             metrics.recordLeaderChange();
         }
-        forward(() -> listener.onLeaderChanged(groupId, leaderId, term));
+        forward(groupId, () -> listener.onLeaderChanged(groupId, leaderId, term));
     }
 
     @Override
     public void onGroupHalted(long groupId, NodeHalt why) {
-        forward(() -> listener.onGroupHalted(groupId, why));
+        forward(groupId, () -> listener.onGroupHalted(groupId, why));
     }
 
     @Override
     public void onGroupRemoved(long groupId) {
-        forward(() -> listener.onGroupRemoved(groupId));
+        forward(groupId, () -> listener.onGroupRemoved(groupId));
     }
 
     @Override
     public void onHalt(NodeHalt why) {
-        forward(() -> listener.onHalt(why));
+        forward(GroupCatalog.GROUP_ID, () -> listener.onHalt(why));
         halt.complete(why);
     }
 
-    private void forward(Runnable event) {
+    private void forward(long groupId, Runnable event) {
         if (!listener.equals(NONE)) {
-            thread.post(() -> thread.call(event));
+            thread.post(groupId, event);
         }
     }
 }
