@@ -66,7 +66,7 @@ public final class RaftNodeBuilder {
     private int ofStateMachine;
     IntSupplier required = () -> Capabilities.NONE;
     int snapshotEntries = 100_000;
-    long snapshotLogBytesMax = Runtime.getRuntime().maxMemory() / 16;
+    long snapshotLogBytesMax = Runtime.getRuntime().maxMemory() / 4;
     long logCacheBytesMax = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
     InternalLimits internalLimits = InternalLimits.DEFAULT;
     int requestsMax = 16_384;
@@ -232,7 +232,7 @@ public final class RaftNodeBuilder {
     /**
      * Takes a snapshot whenever this many entries have been applied, whatever it costs. By default, snapshots are
      * {@linkplain dev.seaworthy.engine.host.ReplicaOptions#snapshotLogBytesMax spaced by their cost}: 100,000 entries
-     * apart for a small state, and further for a large one, up to a sixteenth of the maximum heap, which limits what a
+     * apart for a small state, and further for a large one, up to a quarter of the maximum heap, which limits what a
      * node that starts has to replay.
      */
     public RaftNodeBuilder snapshotEntries(int entries) {
