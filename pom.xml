@@ -87,7 +87,6 @@
         <archunit.version>1.5.0</archunit.version>
         <japicmp.version>0.27.0</japicmp.version>
         <json-schema-validator.version>1.5.9</json-schema-validator.version>
-        <jmh.version>1.37</jmh.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <clojure.version>1.12.4</clojure.version>
         <knossos.version>0.3.16</knossos.version>

@@ -9,17 +9,15 @@
     </parent>
     <artifactId>seaworthy-bench</artifactId>
     <name>Seaworthy bench</name>
-    <description>Benchmarks. Never shipped: JMH's licence stays here.</description>
+    <description>Benchmarks. Never shipped.</description>
 
     <properties>
         <module.name>dev.seaworthy.bench</module.name>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- What measures the machine it runs on has to ask this JVM, and generated benchmarks are not ours to forbid. -->
+        <!-- What measures the machine it runs on has to ask this JVM. -->
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <!-- Benchmarks print tables. -->
         <rules.console.skip>true</rules.console.skip>
-        <!-- JMH writes Java that javac and Error Prone have opinions about. -->
-        <javac.lint>none</javac.lint>
     </properties>
 
     <dependencies>
@@ -57,22 +55,12 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.xerial</groupId>
-            <artifactId>sqlite-jdbc</artifactId>
-            <version>3.54.1.0</version>
-        </dependency>
-        <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
         </dependency>
         <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.openjdk.jmh</groupId>
-            <artifactId>jmh-core</artifactId>
-            <version>${jmh.version}</version>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>
@@ -83,29 +71,6 @@
     <build>
         <finalName>seaworthy-bench</finalName>
         <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <configuration>
-                    <!-- The benchmark of state on disk runs the example as it is. -->
-                    <compileSourceRoots>
-                        <root>${project.basedir}/src/main/java</root>
-                        <root>${project.basedir}/../examples/job-queue/src/main/java</root>
-                    </compileSourceRoots>
-                    <!-- The one module with an annotation processor: JMH's, which writes the loops around benchmarks. -->
-                    <proc combine.self="override"/>
-                    <annotationProcessorPaths combine.children="append">
-                        <path>
-                            <groupId>org.openjdk.jmh</groupId>
-                            <artifactId>jmh-generator-annprocess</artifactId>
-                            <version>${jmh.version}</version>
-                        </path>
-                    </annotationProcessorPaths>
-                    <compilerArgs combine.children="append">
-                        <arg>-Xlint:-processing</arg>
-                    </compilerArgs>
-                </configuration>
-            </plugin>
             <!-- target/seaworthy-bench.jar finds what it needs in target/lib. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

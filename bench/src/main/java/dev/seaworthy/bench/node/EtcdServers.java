@@ -40,22 +40,27 @@ final class EtcdServers {
         List<ServerProcess> processes = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             Path home = Files.createDirectories(folder.resolve("node-" + i));
-            List<String> command = new ArrayList<>(List.of(
-                    program.toString(),
-                    "--name=n" + i,
-                    "--data-dir=" + home.resolve("data"),
-                    "--listen-peer-urls=" + security.url(ports[nodes + i]),
-                    "--initial-advertise-peer-urls=" + security.url(ports[nodes + i]),
-                    "--listen-client-urls=" + security.url(ports[i]),
-                    "--advertise-client-urls=" + security.url(ports[i]),
-                    "--initial-cluster=" + String.join(",", peers),
-                    "--initial-cluster-state=new",
-                    "--quota-backend-bytes=" + QUOTA_BYTES,
-                    "--logger=zap",
-                    "--log-level=warn"));
+            List<String> command = new ArrayList<>(command(program));
+            command.addAll(memberFlags("n" + i, home, ports[i], ports[nodes + i], security));
+            command.addAll(List.of("--initial-cluster=" + String.join(",", peers), "--initial-cluster-state=new"));
             command.addAll(security.etcdFlags());
             processes.add(ServerProcess.start(command, ports[i], home.resolve("log")));
         }
         return ServerCluster.of("etcd", processes, security);
+    }
+
+    static List<String> command(Path program) {
+        return List.of(program.toString(), "--quota-backend-bytes=" + QUOTA_BYTES, "--logger=zap", "--log-level=warn");
+    }
+
+    /** The flags that describe one member. Seaworthy takes them, too. */
+    static List<String> memberFlags(String name, Path home, int clientPort, int peerPort, ClusterSecurity security) {
+        return List.of(
+                "--name=" + name,
+                "--data-dir=" + home.resolve("data"),
+                "--listen-peer-urls=" + security.url(peerPort),
+                "--initial-advertise-peer-urls=" + security.url(peerPort),
+                "--listen-client-urls=" + security.url(clientPort),
+                "--advertise-client-urls=" + security.url(clientPort));
     }
 }

@@ -15,6 +15,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,6 +45,10 @@ final class LoadGenerator {
     private final LongAdder answered = new LongAdder();
     private final LongAdder failures = new LongAdder();
     private final CountDownLatch ended;
+
+    /** How long each client takes for a request and the pause after it; 0 without pauses. */
+    private long intervalNanos;
+
     private volatile boolean measuring;
     private volatile boolean stopped;
     private volatile Throwable failure;
@@ -52,11 +57,6 @@ final class LoadGenerator {
         this.cell = cell;
         this.channels = channels;
         ended = new CountDownLatch(cell.clients());
-    }
-
-    /** Writes all keys used by the load once. */
-    static void fill(Channel channel, int valueBytes) throws IOException {
-        fill(List.of(channel), KEYS, valueBytes);
     }
 
     /** Writes this many keys once, repeating failed requests. */
@@ -133,6 +133,14 @@ final class LoadGenerator {
         }
     }
 
+    /** The same with pauses, for so many requests per second unless the servers are slower. */
+    void start(int perSecond) {
+        intervalNanos = TimeUnit.SECONDS.toNanos(cell.clients()) / perSecond;
+        for (int i = 0; i < cell.clients(); i++) {
+            new Client(i).startAfter(intervalNanos * i / cell.clients());
+        }
+    }
+
     /** Waits for the outstanding requests. Throws as {@link #run} does. */
     void stop() throws IOException {
         stopped = true;
@@ -184,13 +192,22 @@ final class LoadGenerator {
         private ByteString key;
 
         Client(int number) {
-            random = new SplittableRandom(number);
+            random = new SplittableRandom();
             channel = channels.get(number % channels.size());
         }
 
         /** Selects the next key. */
         ByteString nextKey() {
             return nameOf(random.nextInt(cell.keys()));
+        }
+
+        final void startAfter(long pauseNanos) {
+            if (pauseNanos > 0) {
+                CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS, Runnable::run)
+                        .execute(this::startNext);
+            } else {
+                startNext();
+            }
         }
 
         final void startNext() {
@@ -235,7 +252,7 @@ final class LoadGenerator {
             if (measuring) {
                 nanos.recordValue(Math.min(System.nanoTime() - begin, LONGEST_NANOS));
             }
-            startNext();
+            startAfter(intervalNanos == 0 ? 0 : begin + intervalNanos - System.nanoTime());
         }
     }
 

@@ -106,9 +106,6 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
     private Path json;
 
-    @Option(names = "--chart", paramLabel = "FILE", description = "Draw the requests per second there, as SVG.")
-    private Path chart;
-
     @Mixin
     private LogStoreOption logStore;
 
@@ -156,7 +153,6 @@ public final class NodeBench implements Callable<Integer> {
         }
         LoadTable table = new LoadTable();
         LoadJson file = new LoadJson();
-        LoadChart bars = new LoadChart();
         table.printHeader();
         for (int value : values) {
             for (ServerCluster servers : systems) {
@@ -168,7 +164,6 @@ public final class NodeBench implements Callable<Integer> {
                     List<BenchCaseResult> figures = figures(cell, systems);
                     table.print(cell, figures);
                     file.add(cell, figures);
-                    bars.add(cell, figures);
                 }
             }
         }
@@ -179,9 +174,6 @@ public final class NodeBench implements Callable<Integer> {
         table.printVerdict();
         if (json != null) {
             file.write(json, table.wasQuiet());
-        }
-        if (chart != null) {
-            bars.write(chart);
         }
     }
 

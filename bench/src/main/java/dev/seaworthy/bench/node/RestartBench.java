@@ -24,9 +24,8 @@ import picocli.CommandLine.Option;
         name = "restart",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description =
-                "With the launcher's defaults: a follower is killed for four seconds while puts saturate the leader."
-                        + " The time from its start to its first linearizable read, beside etcd in turns.")
+        description = "With the launcher's defaults: a follower is killed for four seconds under a steady rate of puts."
+                + " The time from its start to its first linearizable read, beside etcd in turns.")
 public final class RestartBench implements Callable<Integer> {
     private static final int NODES = 3;
     private static final int CLIENTS = 256;
@@ -52,6 +51,9 @@ public final class RestartBench implements Callable<Integer> {
 
     @Option(names = "--value", paramLabel = "BYTES", description = "The size of values; default: 1024.")
     private int valueBytes = 1024;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Puts per second, for each system; default: 2000.")
+    private int rate = 2000;
 
     @Option(names = "--tls", description = "Mutual TLS for clients and peers. Needs openssl.")
     private boolean tls;
@@ -107,7 +109,7 @@ public final class RestartBench implements Callable<Integer> {
         try {
             LoadGenerator load = new LoadGenerator(
                     new BenchCase(RequestMix.PUT, valueBytes, CLIENTS, LoadGenerator.KEYS), connections);
-            load.start();
+            load.start(rate);
             TimeUnit.SECONDS.sleep(LOAD_BEFORE_SECONDS);
             servers.processes().get(follower).close();
             long putsBefore = load.answered();
@@ -120,13 +122,13 @@ public final class RestartBench implements Callable<Integer> {
             double seconds = (System.nanoTime() - begun) / 1e9;
             double cpuSeconds =
                     ResourceUsage.of(List.of(servers.pids().get(follower))).cpuSeconds();
-            double rate = (double) (load.answered() - putsBefore) / (DOWN_SECONDS + seconds);
+            double achieved = (double) (load.answered() - putsBefore) / (DOWN_SECONDS + seconds);
             load.stop();
             return new Restart(
                     seconds,
                     statusSeconds,
                     cpuSeconds,
-                    rate,
+                    achieved,
                     MachineCpuTime.now().since(machine).stolenShare());
         } finally {
             connections.forEach(ManagedChannel::shutdownNow);

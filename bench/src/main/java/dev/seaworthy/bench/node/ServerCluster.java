@@ -1,7 +1,6 @@
 package dev.seaworthy.bench.node;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -45,24 +44,6 @@ record ServerCluster(
                 new ArrayList<>(processes),
                 processes.stream().map(it -> security.connect(it.port())).toList(),
                 security);
-    }
-
-    /** Starts the same servers on their data, after {@link #close}. */
-    ServerCluster startAgain() throws IOException {
-        List<ServerProcess> started = new ArrayList<>();
-        for (ServerProcess process : processes) {
-            started.add(process.startAgain());
-        }
-        return of(name, started, security);
-    }
-
-    /** The resident memory of each server, in words. */
-    String resident() throws IOException {
-        List<String> all = new ArrayList<>();
-        for (long pid : pids()) {
-            all.add((ResourceUsage.of(List.of(pid)).residentBytes() >> 20) + " MiB");
-        }
-        return String.join(", ", all);
     }
 
     List<Long> pids() {
@@ -135,15 +116,6 @@ record ServerCluster(
             }
         }
         return ports;
-    }
-
-    /**
-     * Waits until the first server has answered a linearizable read.
-     *
-     * @throws IOException if it does not answer in time
-     */
-    void awaitRead() throws IOException {
-        awaitAnswer(0, PAUSE_NANOS, ServerCluster::readBy);
     }
 
     /** Starts a server that has been killed, and waits until it has answered a request for its status. */

@@ -1,6 +1,6 @@
 /**
- * Measures real servers, most of them beside etcd: {@code bench/run node}, {@code lists}, {@code watch} and
- * {@code footprint}.
+ * Measures real servers, most of them beside etcd: {@code bench/run node}, {@code restart}, {@code large} and
+ * {@code watch}.
  *
  * <p>{@link dev.seaworthy.bench.node.SeaworthyServers} and {@link dev.seaworthy.bench.node.EtcdServers} start three
  * processes each. Both speak etcd's protocol, so the same {@link dev.seaworthy.bench.node.LoadGenerator} drives them.

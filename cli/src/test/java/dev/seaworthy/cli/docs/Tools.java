@@ -154,10 +154,6 @@ final class Tools {
     /** The benchmarks' module is built upon this one, so their options are looked for in its sources. */
     private void bench(Line line) throws IOException {
         String name = line.words().get(1);
-        if (name.equals("jmh")) {
-            // The rest is JMH's.
-            return;
-        }
         for (Path source : benchmarks()) {
             String text = Files.readString(source);
             if (!text.contains("name = \"" + name + "\"")) {
