@@ -1,7 +1,6 @@
 package dev.seaworthy.client.concurrent;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,7 +29,6 @@ public final class ElasticPool implements Executor {
     private final long blockedNanos;
     private final ScheduledExecutorService monitor;
     private final ThreadPoolExecutor pool;
-    private final CompletableFuture<Boolean> terminated = new CompletableFuture<>();
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
     /** Counts the running tasks that began after the last check. */
@@ -57,7 +55,6 @@ public final class ElasticPool implements Executor {
                     @Override
                     protected void terminated() {
                         monitor.shutdownNow();
-                        terminated.complete(true);
                     }
                 };
         pool.allowCoreThreadTimeOut(true);
@@ -131,9 +128,18 @@ public final class ElasticPool implements Executor {
 
     /** Waits until they have ended, and returns whether they have. An interrupt does not end the wait, and is kept. */
     public boolean awaitTermination(Duration timeout) {
-        return terminated
-                .copy()
-                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
+        long deadline = System.nanoTime() + timeout.toNanos();
+        boolean interrupted = false;
+        while (!pool.isTerminated() && deadline - System.nanoTime() > 0) {
+            try {
+                pool.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return pool.isTerminated();
     }
 }
