@@ -7,6 +7,8 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.HostStep;
 import dev.seaworthy.sim.service.RollingRestart;
 import dev.seaworthy.sim.world.World;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Carries out the steps of a scenario. */
 final class StepRunner {
@@ -25,6 +27,14 @@ final class StepRunner {
     private static final long FLOOD_BYTES_MAX = 16_384;
 
     private final World world;
+    /** The requests after which the hosts may lead different numbers of groups. */
+    private static final Set<HostStep.Kind> CHANGE_BALANCE = EnumSet.of(
+            HostStep.Kind.CREATE,
+            HostStep.Kind.MOVE,
+            HostStep.Kind.DELETE,
+            HostStep.Kind.TRANSFER,
+            HostStep.Kind.REMOVE_HOST);
+
     private final HostCluster cluster;
     private final GroupOperator operator;
 
@@ -49,6 +59,9 @@ final class StepRunner {
         SimHost host = cluster.target(step.host(), step.groupId(), draws);
 
         cluster.trace(0, HostCluster.NO_GROUP, () -> "the step '" + step + "' begins at n" + host.id);
+        if (CHANGE_BALANCE.contains(step.kind()) && cluster.spec.options().balancesLeaders()) {
+            cluster.liveGroups().forEach(it -> it.service.model.onBalanceChanged());
+        }
         switch (step.kind()) {
             case CREATE -> operator.create(step.groupId(), host, draws);
             case MOVE -> operator.move(step.groupId(), host, draws);

@@ -42,6 +42,10 @@ final class OutageBudget {
         disturbances = world.disturbances().count();
     }
 
+    void forgetOutages() {
+        outages.clear();
+    }
+
     private long undisturbedNanos() {
         if (disturbances != world.disturbances().count()) {
             renew();

@@ -232,6 +232,11 @@ public final class ServiceModel {
         close(affected);
     }
 
+    /** The operator has asked for something in any group that makes the hosts balance their leaders again. */
+    public void onBalanceChanged() {
+        budget.forgetOutages();
+    }
+
     /** Changes whenever a fault or an action holds up this member. */
     long disturbances(int node) {
         return disturbances[node] + disturbances[Disturbances.ALL];
