@@ -37,7 +37,7 @@ final class WatchThread {
         WatchLimits limits = world.spec().watchLimits();
         // In proportion to the drawn limits, so that slow readers reach both.
         WatchBufferLimits buffers =
-                new WatchBufferLimits(2 * limits.turnBatchesMax() * limits.batchBytes(), 1 + limits.lingerNanos() / 4);
+                new WatchBufferLimits(2L * limits.turnBatchesMax() * limits.batchBytes(), 1 + limits.lingerNanos() / 4);
         core = new WatchCore(views, limits, buffers);
         oracle = new WatchBufferOracle(world, server.node(), buffers);
     }
