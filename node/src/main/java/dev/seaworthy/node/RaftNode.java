@@ -9,7 +9,7 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.digest.DigestSource;
-import dev.seaworthy.engine.host.BackgroundRestore;
+import dev.seaworthy.engine.group.BackgroundRestore;
 import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;

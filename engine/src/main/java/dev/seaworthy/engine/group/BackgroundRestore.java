@@ -1,6 +1,10 @@
-package dev.seaworthy.engine.host;
+package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.host.IncrementalWork;
+import dev.seaworthy.engine.host.SnapshotLoader;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,6 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.host.BackgroundRestore;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import java.util.List;

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.digest.DigestOptions;
-import dev.seaworthy.engine.host.BackgroundRestore;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
