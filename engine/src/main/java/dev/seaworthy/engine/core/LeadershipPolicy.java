@@ -90,6 +90,7 @@ final class LeadershipPolicy {
         if (state.isDiskStalled() && isDiskWorseThanOthers(leader)) {
             // It can still commit through the other members' disks, but may never recover itself.
             state.probes.hit(ReplicaProbe.LEADER_STEPS_DOWN_FOR_DISK);
+            rememberSlowDisk();
             stepDown(leader, Reason.DISK_STALLED);
         } else {
             leaveUnlessFit(leader);
@@ -191,12 +192,16 @@ final class LeadershipPolicy {
                     state.handovers.add(it.member(), HandoverBackoff.Cause.CHOSEN, state.nowNanos);
                 }
                 if (cause == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
-                    // As a follower it would seem fit, and get the leadership back for its priority or for balance.
-                    state.handovers.add(state.self(), HandoverBackoff.Cause.CHOSEN, state.nowNanos);
+                    rememberSlowDisk();
                 }
                 begin(leader, it);
             });
         }
+    }
+
+    /** As a follower, this replica would seem fit, and get the leadership back for its priority or for balance. */
+    private void rememberSlowDisk() {
+        state.handovers.add(state.self(), HandoverBackoff.Cause.CHOSEN, state.nowNanos);
     }
 
     private void begin(Leader leader, Progress target) {

@@ -208,6 +208,18 @@ class SlowClusterTest {
     }
 
     @Test
+    void leaderThatSteppedDownForItsDiskDoesNotSeemFitOnceThatIsIdle() {
+        CoreHarness leader = CoreHarness.leader(1);
+        leader.pass(4 * STALL + 1);
+        leader.timer();
+        leader.persistAll();
+        LeadershipEvents events = new LeadershipEvents(leader.core);
+
+        assertEquals(Fitness.IMPAIRED, events.fitness(leader.now + 15 * MAX));
+        assertEquals(Fitness.FIT, events.fitness(leader.now + 16 * MAX));
+    }
+
+    @Test
     void leaderHandsOverOnceItsDiskHasLaggedBehindFastVotersForLong() {
         CoreHarness leader = CoreHarness.leader(3);
         long since = leader.now;

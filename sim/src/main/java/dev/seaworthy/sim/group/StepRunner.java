@@ -26,7 +26,6 @@ final class StepRunner {
     /** The memory for a user's commands is too large to fill with simulated clients. */
     private static final long FLOOD_BYTES_MAX = 16_384;
 
-    private final World world;
     /** The requests after which the hosts may lead different numbers of groups. */
     private static final Set<HostStep.Kind> CHANGE_BALANCE = EnumSet.of(
             HostStep.Kind.CREATE,
@@ -35,6 +34,7 @@ final class StepRunner {
             HostStep.Kind.TRANSFER,
             HostStep.Kind.REMOVE_HOST);
 
+    private final World world;
     private final HostCluster cluster;
     private final GroupOperator operator;
 
