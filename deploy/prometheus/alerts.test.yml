@@ -135,6 +135,7 @@ tests:
       - {series: 'seaworthy_refused_watch_streams_total{job="seaworthy",instance="b"}', values: 0 0 0 1 1}
       - {series: 'seaworthy_refused_connections_total{job="seaworthy",instance="c",port="clients",reason="limit"}', values: 1 1 1 2 2}
       - {series: 'seaworthy_refused_connections_total{job="seaworthy",instance="d",port="clients",reason="tls"}', values: 1+1x4}
+      - {series: 'seaworthy_aborted_watch_streams_total{job="seaworthy",instance="e"}', values: 0 0 0 1 1}
     promql_expr_test:
       - expr: ALERTS
         eval_time: 2m
@@ -142,7 +143,7 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
         exp_samples:
-          - {labels: '{alertname="SeaworthyClientLimitReached"}', value: 3}
+          - {labels: '{alertname="SeaworthyClientLimitReached"}', value: 4}
 
   - name: a member or a host that has no target
     interval: 1m

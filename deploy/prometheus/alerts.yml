@@ -179,8 +179,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} refuses connections or watch streams"
-          description: Its log names the limit. Raise that or the heap, or find the client that leaks them.
+          summary: "{{ $labels.instance }} refuses connections, or refuses or resets watch streams"
+          description: Its log names the limit. Raise that or the heap, or find the client that leaks them or does not read.
 
       - alert: SeaworthyGroupsWithoutLeader
         expr: >-

@@ -10,7 +10,7 @@ package dev.seaworthy.service;
  * @param maxConcurrentStreams the calls that one connection may have open, beyond which they wait in the client. With
  *     0, there is space for all watch streams and for 16,384 other calls
  * @param maxWatchBufferBytes the memory, outside the heap, for events that watchers have not read yet; at least 1. When
- *     it is used up, streams wait, and those whose clients have not read for two seconds are ended
+ *     it is used up, streams wait, and those whose clients read less than 256 KiB per second are ended
  */
 public record ClientLimits(
         int maxConnections, int maxWatchStreams, int maxConcurrentStreams, long maxWatchBufferBytes) {

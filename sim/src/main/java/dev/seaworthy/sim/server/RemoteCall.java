@@ -107,7 +107,7 @@ public final class RemoteCall<R> {
                 call.request() instanceof KvRequest.Read<?> read && !read.serializable()));
         if (call.request() instanceof ApplicationRequest.Submit && !world.runsNewestRelease(at.node())) {
             // An older release has no application. The core that stands for it would check only the other members.
-            endAtServer();
+            endAtServer(false);
             respond(new Outcome.Rejected<>(Cause.MEMBER_LACKS_STATE_MACHINE, at.node()), false);
             return;
         }
@@ -130,15 +130,15 @@ public final class RemoteCall<R> {
             server.core().close(handle);
             handle = null;
         }
-        endAtServer();
+        endAtServer(true);
         if (endedAtClient) {
             connection.unregister(this);
         }
     }
 
-    private void endAtServer() {
-        if (!endedAtServer && watches != null) {
-            watches.endAtServer();
+    private void endAtServer(boolean cancelled) {
+        if (watches != null) {
+            watches.endAtServer(cancelled);
         }
         endedAtServer = true;
     }
@@ -205,7 +205,7 @@ public final class RemoteCall<R> {
                 handle = null;
             }
             if (!endedAtServer) {
-                endAtServer();
+                endAtServer(false);
                 respond(outcome, reserved);
             }
         }

@@ -33,6 +33,8 @@ public final class RemoteWatchStream {
     private long blockedSinceNanos;
     private boolean readable;
     private boolean halfClosed;
+    private boolean ended;
+    private boolean removed;
 
     /** Null until the stream is admitted. */
     private SimServer server;
@@ -75,12 +77,20 @@ public final class RemoteWatchStream {
         at.watches().post(now -> core().open(end, verified));
     }
 
-    void endAtServer() {
-        if (server != null) {
-            server.watches().post(now -> {
-                server.watches().oracle().onRead(oracle);
-                core().removeStream(end);
-            });
+    /** @param cancelled whether the replies that the client has not read are gone, too */
+    void endAtServer(boolean cancelled) {
+        if (server != null && !removed) {
+            ended = true;
+            server.watches().post(now -> endAtCore(cancelled));
+        }
+    }
+
+    private void endAtCore(boolean cancelled) {
+        core().endStream(end);
+        if (cancelled || credit > 0) {
+            removed = true;
+            server.watches().oracle().onRead(oracle);
+            core().removeStream(end);
         }
     }
 
@@ -119,7 +129,9 @@ public final class RemoteWatchStream {
             if (credit > 0) {
                 server.watches().oracle().onRead(oracle);
             }
-            if (blocked) {
+            if (blocked && ended) {
+                server.watches().post(now -> endAtCore(false));
+            } else if (blocked) {
                 server.watches().post(now -> core().onCredit(now, end));
             }
         });

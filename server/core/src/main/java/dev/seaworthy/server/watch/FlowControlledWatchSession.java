@@ -260,7 +260,7 @@ final class FlowControlledWatchSession {
         long bytes = EventFragmenter.size(events, watch.options.previous(), Long.MAX_VALUE);
         WatchReply.Events reply = reply(watch, events);
         if (stream.canCarry(reply, bytes)) {
-            send(watch, reply);
+            send(watch, reply, bytes);
             requeue(watch);
         } else {
             // Clients recover from a compaction by reading the keys again.
@@ -275,8 +275,12 @@ final class FlowControlledWatchSession {
     }
 
     private void send(ActiveWatch watch, WatchReply.Events reply) {
+        send(watch, reply, EventFragmenter.size(reply.events(), reply.previous(), Long.MAX_VALUE));
+    }
+
+    private void send(ActiveWatch watch, WatchReply.Events reply, long bytes) {
         watch.sentEvents = true;
-        budget.onSent(EventFragmenter.size(reply.events(), reply.previous(), Long.MAX_VALUE));
+        budget.onSent(bytes);
         stream.send(reply);
     }
 
@@ -327,6 +331,5 @@ final class FlowControlledWatchSession {
         watches.values().forEach(watch -> store.remove(watch.watcher));
         watches.clear();
         ready.clear();
-        budget.remove(this);
     }
 }

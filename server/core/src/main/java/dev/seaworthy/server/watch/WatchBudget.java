@@ -102,7 +102,7 @@ final class WatchBudget {
         if (hasCredit) {
             release(session);
         } else if (sentBytes > 0) {
-            long allowedNanos = limits.stallNanos() * (1 + sentBytes / batches.largeResponseBytes());
+            long allowedNanos = limits.stallNanos() * (1 + 2 * sentBytes / batches.batchBytes());
             Holder holder = new Holder(session, charge(sentBytes), nowNanos + allowedNanos, ++lastNumber);
             holders.put(session, holder);
             byDeadline.add(holder);
@@ -116,9 +116,15 @@ final class WatchBudget {
         scheduleWaiting();
     }
 
-    /** Called when a stream has ended. */
-    void remove(FlowControlledWatchSession session) {
+    /** Called when a stream sends no more. Returns whether its unread events still count. */
+    boolean end(FlowControlledWatchSession session) {
         stopWaiting(session);
+        scheduleWaiting();
+        return holders.containsKey(session);
+    }
+
+    /** Called when the transport holds nothing more of a stream that has ended. */
+    void remove(FlowControlledWatchSession session) {
         release(session);
         scheduleWaiting();
     }

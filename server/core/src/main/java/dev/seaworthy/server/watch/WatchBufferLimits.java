@@ -5,8 +5,8 @@ package dev.seaworthy.server.watch;
  *
  * @param bytesMax from this sum on, no stream sends events. From half of it on, batches are small, and large responses
  *     wait
- * @param stallNanos for how long a client may leave its events unread while other streams wait for their memory. A
- *     large response gets that time again for each {@linkplain WatchLimits#largeResponseBytes multiple} of its size
+ * @param stallNanos for how long a client may leave its events unread while other streams wait for their memory. It
+ *     gets that time again for each half of a full batch, so that a client on a slow link completes any response
  */
 public record WatchBufferLimits(long bytesMax, long stallNanos) {
     /** @throws IllegalArgumentException if a value is not positive */

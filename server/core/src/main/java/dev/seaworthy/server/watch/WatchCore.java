@@ -23,6 +23,8 @@ public final class WatchCore {
     private final StoreFollower store;
     private final WatchBudget budget;
     private final Map<WatchStream, FlowControlledWatchSession> sessions = new LinkedHashMap<>();
+    /** The streams that have ended with unread events. */
+    private final Map<WatchStream, FlowControlledWatchSession> draining = new LinkedHashMap<>();
     /** The streams that wait for their turn, in order. */
     private final Set<FlowControlledWatchSession> scheduled = new LinkedHashSet<>();
     /** When each exhausted stream is completed, earliest first. */
@@ -51,13 +53,28 @@ public final class WatchCore {
         stream.readNext();
     }
 
-    /** Removes a stream and its watches. The core does not call the stream again; the caller reports the cause. */
-    public void removeStream(WatchStream stream) {
+    /**
+     * Removes the watches of a stream; the caller reports the cause. Its unread events count until
+     * {@link #removeStream}, and the core may still {@linkplain WatchStream#abort abort} it for them.
+     */
+    public void endStream(WatchStream stream) {
         FlowControlledWatchSession session = sessions.remove(stream);
         if (session != null) {
             session.removeAll();
             scheduled.remove(session);
             lingering.remove(session);
+            if (budget.end(session)) {
+                draining.put(stream, session);
+            }
+        }
+    }
+
+    /** Ends a stream of which the transport holds nothing more. The core does not call it again. */
+    public void removeStream(WatchStream stream) {
+        endStream(stream);
+        FlowControlledWatchSession session = draining.remove(stream);
+        if (session != null) {
+            budget.remove(session);
         }
     }
 
@@ -107,12 +124,12 @@ public final class WatchCore {
         }
         while (lingerDeadline() <= nowNanos) {
             WatchStream stream = lingering.keySet().iterator().next().stream();
-            removeStream(stream);
+            endStream(stream);
             stream.complete();
         }
         while (budget.stallDeadlineNanos() <= nowNanos) {
             FlowControlledWatchSession session = budget.firstToStall();
-            if (session.stream().hasCredit()) {
+            if (!draining.containsKey(session.stream()) && session.stream().hasCredit()) {
                 serve(nowNanos, session);
             } else {
                 removeStream(session.stream());

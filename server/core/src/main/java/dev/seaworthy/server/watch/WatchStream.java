@@ -29,7 +29,10 @@ public interface WatchStream {
     /** Allows one more call of {@link WatchCore#onCommand}. */
     void readNext();
 
-    /** Ends the stream without an error: the client has half-closed it, and it has no watch left. */
+    /**
+     * Ends the stream without an error: the client has half-closed it, and it has no watch left.
+     * {@link WatchCore#removeStream} must follow when the client has read the rest, or has gone.
+     */
     void complete();
 
     /** Ends the stream with an error after which clients resume, and discards the replies that were not read. */

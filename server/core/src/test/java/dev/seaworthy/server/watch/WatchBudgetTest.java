@@ -17,6 +17,9 @@ class WatchBudgetTest {
     private static final int EVENT_BYTES = 273;
     private static final long STALL_NANOS = WatchFixture.BUFFERS.stallNanos();
 
+    /** An event is more than half of a full batch. */
+    private static final long EVENT_NANOS = 2 * STALL_NANOS;
+
     private final WatchFixture member = new WatchFixture(new KvStateMachine());
 
     @BeforeEach
@@ -71,14 +74,14 @@ class WatchBudgetTest {
     void streamsThatKeepAReaderWaitingAreAbortedAsFarAsNeeded() {
         List<Client> stalled = stall(6);
         Client reader = resume(100);
-        member.advance(STALL_NANOS - 1);
+        member.advance(EVENT_NANOS - 1);
         assertEquals(0, events(reader));
 
         member.advance(1);
 
         assertEquals(10, events(reader));
         assertEquals(
-                List.of(true, false, false, false, false, false),
+                List.of(false, false, true, false, false, false),
                 stalled.stream().map(it -> it.aborted).toList());
     }
 
@@ -101,5 +104,38 @@ class WatchBudgetTest {
         member.run();
 
         assertTrue(member.core.isIdle());
+    }
+
+    @Test
+    void endedStreamKeepsItsShareUntilItIsAbortedOrRead() {
+        List<Client> stalled = stall(6);
+        long unreadBytes = member.core.bufferedBytes();
+        stalled.forEach(member.core::endStream);
+        assertEquals(unreadBytes, member.core.bufferedBytes());
+
+        Client reader = resume(100);
+        member.advance(EVENT_NANOS);
+
+        assertEquals(10, events(reader));
+        assertEquals(1, stalled.stream().filter(it -> it.aborted).count());
+        stalled.forEach(member.core::removeStream);
+        assertEquals(0, member.core.bufferedBytes());
+    }
+
+    @Test
+    void slowReaderOfALargeResponseHasTimeInProportionToItsSize() {
+        member.apply(new Put(WatchFixture.bytes("large"), new byte[5000], false));
+        member.run();
+        List<Client> readers = List.of(member.open(), member.open());
+        for (Client reader : readers) {
+            reader.credit = 2;
+            reader.request(WatchFixture.watch("large", 2, WatchCommand.Options.DEFAULT));
+            member.run();
+        }
+
+        member.advance(20 * STALL_NANOS);
+        assertFalse(readers.get(0).aborted);
+        member.advance(STALL_NANOS);
+        assertTrue(readers.get(0).aborted);
     }
 }

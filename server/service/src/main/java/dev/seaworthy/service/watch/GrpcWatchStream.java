@@ -62,7 +62,8 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
         outbox = new BackpressureBuffer<>(forAnyMessage(client), connection, this::onCredit);
         client.disableAutoRequest();
         client.setOnReadyHandler(this::onCredit);
-        client.setOnCancelHandler(() -> end(Status.CANCELLED));
+        client.setOnCancelHandler(this::onClosed);
+        client.setOnCloseHandler(this::onClosed);
     }
 
     @SuppressWarnings("unchecked") // gRPC and the JSON gateway encode a response through the Message interface
@@ -87,8 +88,16 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
     /** Ends the stream, with an error unless {@code status} is OK. Only the first call has an effect. */
     void end(Status status) {
         dispatcher.submit((core, nowNanos) -> {
-            core.removeStream(transport);
+            core.endStream(transport);
             close(status);
+        });
+    }
+
+    /** The call is cancelled, or its trailers have left. */
+    private void onClosed() {
+        dispatcher.submit((core, nowNanos) -> {
+            core.removeStream(transport);
+            close(Status.CANCELLED);
         });
     }
 
@@ -101,7 +110,7 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
 
     @Override
     public void onError(Throwable failure) {
-        end(Status.CANCELLED);
+        onClosed();
     }
 
     @Override

@@ -15,6 +15,9 @@ final class RecordingCall extends ServerCallStreamObserver<WatchResponse> {
     Runnable onCancel;
 
     @Override
+    public void setOnCloseHandler(Runnable handler) {}
+
+    @Override
     public void setOnReadyThreshold(int bytes) {}
 
     @Override
