@@ -44,21 +44,12 @@ public final class ClientCore {
      * @param attemptNanos how long to wait for a member before another one is asked as well; at least 1
      */
     public ClientCore(int members, long attemptNanos) {
-        this(members, attemptNanos, false);
-    }
-
-    /** The same for a transport that loses messages unnoticed, so that a silent member is sent a query again. */
-    public static ClientCore forLossyTransport(int members, long attemptNanos) {
-        return new ClientCore(members, attemptNanos, true);
-    }
-
-    private ClientCore(int members, long attemptNanos, boolean losesReplies) {
         if (members < 1 || attemptNanos < 1) {
             throw new IllegalArgumentException(
                     "need a member and time for an attempt, got " + members + " and " + attemptNanos + " ns");
         }
         choice = new MemberSelector(members, attemptNanos);
-        scheduler = new RetryScheduler(choice, attemptNanos, losesReplies);
+        scheduler = new RetryScheduler(choice, attemptNanos);
         commands = new SessionCommands(scheduler);
     }
 

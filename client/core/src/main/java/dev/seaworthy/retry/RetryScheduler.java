@@ -22,7 +22,6 @@ final class RetryScheduler {
     private static final int WRITE_MARGIN_DIVISOR = 5;
 
     private final long attemptNanos;
-    private final boolean losesReplies;
     private final MemberSelector choice;
     private final TreeMap<Long, PendingRequest> pending = new TreeMap<>();
     private final TreeSet<PendingRequest> alarms = new TreeSet<>(PendingRequest.BY_ALARM);
@@ -30,8 +29,7 @@ final class RetryScheduler {
     private long nowNanos;
     private long lastRequest;
 
-    RetryScheduler(MemberSelector choice, long attemptNanos, boolean losesReplies) {
-        this.losesReplies = losesReplies;
+    RetryScheduler(MemberSelector choice, long attemptNanos) {
         this.choice = choice;
         this.attemptNanos = attemptNanos;
     }
@@ -84,7 +82,7 @@ final class RetryScheduler {
         int member = request.policy == RetryPolicy.STALE_READ
                 ? choice.nearest(nowNanos, request.querying)
                 : choice.leaderOrNearest(nowNanos, request.querying);
-        request.querying.set(member, call instanceof MemberCall.Query && !losesReplies);
+        request.querying.set(member, call instanceof MemberCall.Query);
         request.awaited = new Send(request.id, ++request.attempts, member, call, nowNanos, timeoutNanos(request));
         if (call instanceof StoreCall) {
             request.open.add(request.awaited);

@@ -37,6 +37,9 @@ public final class LibraryClient implements SimClient {
     /** What was sent for the open operation, including requests for a session. */
     private final List<ClientEffect.Send> attempts = new ArrayList<>();
 
+    /** The attempts at its query that have no reply, oldest first. */
+    private final List<ClientEffect.Send> unanswered = new ArrayList<>();
+
     private long wakeToken;
     private long process;
     private long nextOperation;
@@ -57,7 +60,7 @@ public final class LibraryClient implements SimClient {
         this.scenario = scenario;
         this.world = world;
         this.history = history;
-        core = ClientCore.forLossyTransport(scenario.nodes(), timing.spec().retryNanos());
+        core = new ClientCore(scenario.nodes(), timing.spec().retryNanos());
         process = history.newClient();
     }
 
@@ -72,6 +75,7 @@ public final class LibraryClient implements SimClient {
             return;
         }
         ClientEffect.Send attempt = attempts.get(reply.attempt() - 1);
+        unanswered.remove(attempt);
         if (open.isWrite() && reply.kind() == ClientReply.Kind.ANSWERED) {
             core.onLeader(attempt.member());
         }
@@ -108,10 +112,21 @@ public final class LibraryClient implements SimClient {
         if (open == null) {
             invoke(now, script.operation(nextOperation++));
         } else {
+            if (now >= lostNanos()) {
+                core.onReply(now, unanswered.remove(0), new MemberReply.Failed(false, "ping timeout"));
+            }
             core.onTime(now);
             carryOut(now, 0);
         }
         return true;
+    }
+
+    /** When the oldest attempt fails. This network loses messages unnoticed, where pings would end a connection. */
+    private long lostNanos() {
+        return unanswered.isEmpty()
+                ? Long.MAX_VALUE
+                : unanswered.get(0).sentNanos()
+                        + scenario.nodes() * timing.spec().retryNanos();
     }
 
     @Override
@@ -142,6 +157,7 @@ public final class LibraryClient implements SimClient {
         open = operation;
         invokedAt = now;
         attempts.clear();
+        unanswered.clear();
         recorded = open.isRecorded() ? history.invoked(process, open) : -1;
         world.onOperationBegun(open, recorded);
         long giveUpAt = now + timing.spec().giveUpNanos();
@@ -166,7 +182,7 @@ public final class LibraryClient implements SimClient {
             }
         }
         if (open != null) {
-            world.wakeAt(number, core.nextDeadlineNanos(), ++wakeToken);
+            world.wakeAt(number, Math.max(now, Math.min(core.nextDeadlineNanos(), lostNanos())), ++wakeToken);
         }
     }
 
@@ -175,6 +191,9 @@ public final class LibraryClient implements SimClient {
             history.numbered(execute.session().number(), execute.sequence(), open);
         }
         attempts.add(send);
+        if (send.call() instanceof MemberCall.Query) {
+            unanswered.add(send);
+        }
         byte[] body = send.call() instanceof MemberCall.Query query
                 ? query.query()
                 : new ApplicationCommand.Submit(

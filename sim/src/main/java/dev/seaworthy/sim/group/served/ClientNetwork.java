@@ -55,31 +55,32 @@ public final class ClientNetwork {
     }
 
     /**
-     * Makes one attempt. At most one of the listeners is called, and none if the call or its reply is lost.
+     * Makes one attempt. At most one of the listeners is called.
      *
      * @param broken gets the failure of the connection
+     * @param lost runs at once when the network drops the call or its reply
      */
-    <T> void send(int node, HostCall<T> call, Consumer<GroupReply<T>> client, Consumer<MemberReply> broken) {
-        // A change of the hosts that arrives late would apply to whatever disk has the node id by then.
-        carry(endpoint, node, call.groupId() != GroupCatalog.GROUP_ID || !call.writes(), () -> {
+    <T> void send(
+            int node, HostCall<T> call, Consumer<GroupReply<T>> client, Consumer<MemberReply> broken, Runnable lost) {
+        Consumer<Runnable> back = arrival -> carry(node, endpoint, true, arrival, lost);
+        Runnable serve = () -> {
             ClientPort port = cluster.port(node);
             if (port == null) {
-                carry(node, endpoint, true, () -> broken.accept(new MemberReply.Failed(true, "connection refused")));
+                back.accept(() -> broken.accept(new MemberReply.Failed(true, "connection refused")));
             } else {
                 port.serve(
                         call,
-                        reply -> carry(node, endpoint, true, () -> client.accept(reply)),
-                        () -> carry(
-                                node,
-                                endpoint,
-                                true,
-                                () -> broken.accept(new MemberReply.Failed(false, "connection reset"))));
+                        reply -> back.accept(() -> client.accept(reply)),
+                        () -> back.accept(() -> broken.accept(new MemberReply.Failed(false, "connection reset"))));
             }
-        });
+        };
+        // A change of the hosts that arrives late would apply to whatever disk has the node id by then.
+        carry(endpoint, node, call.groupId() != GroupCatalog.GROUP_ID || !call.writes(), serve, lost);
     }
 
-    private void carry(int from, int to, boolean mayBeLate, Runnable arrival) {
+    private void carry(int from, int to, boolean mayBeLate, Runnable arrival, Runnable lost) {
         if (world.network().route(world.now(), from, to, 0, CALL_BYTES) == 0) {
+            lost.run();
             return;
         }
         long nanos = world.network().deliveryNanos(0) - world.now();

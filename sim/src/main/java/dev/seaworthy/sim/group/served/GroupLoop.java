@@ -40,6 +40,7 @@ final class GroupLoop {
     private final long groupId;
     private final List<Integer> nodes;
     private final ClientCore core;
+    private final long pingNanos;
     private final TreeMap<Long, Listener> listeners = new TreeMap<>();
     private long alarmNanos = Long.MAX_VALUE;
 
@@ -50,7 +51,8 @@ final class GroupLoop {
         this.nodes = nodes;
         world = network.world;
         int timeouts = groupId == GroupCatalog.GROUP_ID ? CATALOG_ATTEMPT_TIMEOUTS : ATTEMPT_TIMEOUTS;
-        core = ClientCore.forLossyTransport(nodes.size(), timeouts * world.timeoutNanos());
+        core = new ClientCore(nodes.size(), timeouts * world.timeoutNanos());
+        pingNanos = timeouts * world.timeoutNanos();
     }
 
     /** @param request hands the request to the core, and returns its number */
@@ -75,7 +77,8 @@ final class GroupLoop {
                     nodes.get(core.preferredMember(world.now())),
                     submission("the end of a session", close, this::monitorSession),
                     reply -> {},
-                    broken -> {});
+                    broken -> {},
+                    () -> {});
         });
     }
 
@@ -164,7 +167,15 @@ final class GroupLoop {
                         onReply(send, decode.apply(((GroupReply.Done<T>) reply).value()), leads ? node : 0);
                     }
                 },
-                broken -> onReply(send, broken, 0));
+                broken -> onReply(send, broken, 0),
+                () -> onLost(send));
+    }
+
+    /** Only the attempts at a query wait for a ping to fail. The core gives up the others earlier. */
+    private void onLost(Send send) {
+        if (send.call() instanceof MemberCall.Query) {
+            world.after(pingNanos, () -> onReply(send, new MemberReply.Failed(false, "ping timeout"), 0));
+        }
     }
 
     private void onReply(Send send, MemberReply reply, long namedNode) {
