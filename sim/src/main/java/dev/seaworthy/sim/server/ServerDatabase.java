@@ -66,8 +66,7 @@ final class ServerDatabase implements DurableObserver {
     }
 
     private void submit(StateWorkers.Lane lane, Runnable work, Runnable done) {
-        int queries = lane == StateWorkers.Lane.QUERY ? 1 : 0;
-        server.oracle().countDatabaseQueries(queries);
+        Runnable ended = lane == StateWorkers.Lane.QUERY ? server.oracle().beginDatabaseQuery() : () -> {};
         later(lane, () -> {
             work.run();
             if (lane == StateWorkers.Lane.WRITE
@@ -77,7 +76,7 @@ final class ServerDatabase implements DurableObserver {
             }
             later(lane, () -> {
                 server.input(() -> server.core().execute(done));
-                server.oracle().countDatabaseQueries(-queries);
+                ended.run();
             });
         });
     }

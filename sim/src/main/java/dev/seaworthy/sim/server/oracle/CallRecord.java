@@ -67,6 +67,9 @@ public final class CallRecord<R> {
 
     /** A serializable outcome reflects this index. */
     long localIndex;
+
+    /** How many queries the database of its process had begun when it arrived. */
+    long earlierQueries;
     /** By the member's clock: when the core first saw the call, and when it must have ended it. */
     long startedNanos;
 

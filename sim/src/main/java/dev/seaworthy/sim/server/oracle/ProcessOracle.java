@@ -13,6 +13,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -48,11 +49,13 @@ public final class ProcessOracle {
 
     private long lastStepNanos;
 
-    /** How many queries its database runs. Their calls may have ended. */
-    private int databaseQueries;
+    /** The numbers of the queries that its database runs. Their calls may have ended. */
+    private final TreeSet<Long> databaseQueries = new TreeSet<>();
 
-    /** Whether it has run one since the last run of the core, and when that was. */
-    private boolean hasQueried;
+    private long lastQuery;
+
+    /** The newest query that has run since the last run of the core, and when that was. */
+    private long newestQuery;
 
     private long lastRunNanos;
 
@@ -75,6 +78,7 @@ public final class ProcessOracle {
     /** A call is submitted to the core. */
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
+        call.earlierQueries = lastQuery;
         arrived.add(call);
         noteLimits();
         if (!call.call.relayed()) {
@@ -89,10 +93,12 @@ public final class ProcessOracle {
         }
     }
 
-    /** @param change 1 when the database begins a query, and -1 when it has ended one */
-    public void countDatabaseQueries(int change) {
-        databaseQueries += change;
-        hasQueried = true;
+    /** The database begins a query. Returns what to run when it has ended. */
+    public Runnable beginDatabaseQuery() {
+        long query = ++lastQuery;
+        newestQuery = query;
+        databaseQueries.add(query);
+        return () -> databaseQueries.remove(query);
     }
 
     /** It relays a write on a connection that a fault has broken or delayed, with an effect until this time. */
@@ -130,7 +136,7 @@ public final class ProcessOracle {
         if (call.request() instanceof ApplicationRequest.Query && cluster.spec().hasDurableApplication()) {
             long waitMaxNanos = cluster.scenario().limits().electionTimeoutMaxNanos();
             call.metLimit |= outcome.cause() == Cause.TOO_MANY_REQUESTS
-                    && (databaseQueries > 0 || call.arrivedNanos <= abandonedQueryUntilNanos)
+                    && (!databaseQueries.isEmpty() || call.arrivedNanos <= abandonedQueryUntilNanos)
                     && (cluster.localNanosMax(node, cluster.now() - call.arrivedNanos) > waitMaxNanos
                             || !cluster.spec().hasAmpleCapacity());
             checkQueryTimeout(call);
@@ -157,7 +163,7 @@ public final class ProcessOracle {
         if (call.outcome.cause() == Cause.TIMED_OUT
                 && tookNanos < call.call.timeoutNanos() / 100 * CallRecord.TIMED_OUT_PERCENT
                 && abandonedQueryUntilNanos < 0
-                && databaseQueries
+                && databaseQueries.size()
                         >= Stream.concat(open.stream(), arrived.stream())
                                 .filter(ProcessOracle::isQuery)
                                 .count()) {
@@ -171,12 +177,7 @@ public final class ProcessOracle {
 
     /** The core has run at this time of its own clock. */
     public void ran(long localNanos) {
-        if (hasQueried) {
-            // The time in a user's database counts for the client's timeout, but not for the member's.
-            open.stream().filter(ProcessOracle::isQuery).forEach(call -> postpone(call, localNanos - lastRunNanos));
-        }
-        hasQueried = databaseQueries > 0;
-        lastRunNanos = localNanos;
+        postponeQueries(localNanos);
         for (CallRecord<?> call : arrived) {
             call.startedNanos = localNanos;
             leaderLoss.started(call);
@@ -203,6 +204,29 @@ public final class ProcessOracle {
         changed.clear();
         postponeDeadlines(localNanos);
         checkDeadlines(localNanos);
+    }
+
+    /**
+     * The time in a user's database counts for the client's timeout, but not for the member's. The database does not
+     * know a query's call, but each call that is paused needs a query of its own that began after its arrival.
+     */
+    private void postponeQueries(long localNanos) {
+        if (newestQuery > 0) {
+            List<CallRecord<?>> overdue = new ArrayList<>();
+            for (CallRecord<?> call : open) {
+                if (isQuery(call) && newestQuery > call.earlierQueries) {
+                    if (localNanos - call.startedNanos > timeoutNanos(call) && lastStepNanos < call.startedNanos) {
+                        overdue.add(call);
+                    }
+                    postpone(call, localNanos - lastRunNanos);
+                }
+            }
+            if (!overdue.isEmpty() && overdue.size() > lastQuery - overdue.get(0).earlierQueries) {
+                overdue.get(0).report(cluster, CALL_OUTCOME, "DEADLINE_MISSED", "waits for another call's query");
+            }
+        }
+        newestQuery = databaseQueries.isEmpty() ? 0 : databaseQueries.last();
+        lastRunNanos = localNanos;
     }
 
     /** The state machine has done a part of the next command. */
