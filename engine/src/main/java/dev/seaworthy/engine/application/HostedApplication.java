@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * An application as its replica sees it, in memory or on disk: a state machine for {@link ApplicationCommand}s. Called
- * on the replica's thread.
+ * on the replica's thread, except that one in memory may be restored on another. Calls never overlap.
  */
 public interface HostedApplication extends StateMachine, DigestSource.Provider {
     /** The version, timers and events after the last command. */

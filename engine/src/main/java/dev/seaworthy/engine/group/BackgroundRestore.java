@@ -27,7 +27,7 @@ public record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoa
     }
 
     /** For one that the host's thread reads at any time: the other thread only reads the file. */
-    public static StateMachine ofShared(StateMachine machine) {
+    static StateMachine ofShared(StateMachine machine) {
         return new BackgroundRestore(machine, in -> {
             byte[] content = in.readAllBytes();
             return () -> machine.restore(new ByteArrayInputStream(content));

@@ -3,8 +3,8 @@ package dev.seaworthy.engine.machine;
 import dev.seaworthy.engine.host.StateMachine;
 
 /**
- * A {@link StateMachine} with timers, events and versions, which only a server or a simulation provides. Called only on
- * the replica's thread.
+ * A {@link StateMachine} with timers, events and versions, which only a server or a simulation provides. Called on the
+ * replica's thread, except for {@link #restore}. Calls never overlap.
  */
 public interface InMemoryStateMachine extends StateMachine, CommandHandler {
     @Override

@@ -31,7 +31,7 @@ import java.util.Objects;
  * and the answers in ascending order of sequence. An answer is its sequence as 64 bits, the size of its result as 32
  * bits, and the result.
  *
- * <p>Like every state machine, called only on the replica's thread.
+ * <p>Not thread-safe. Calls never overlap, as {@link StateMachine} describes.
  */
 public final class SessionedStateMachine implements StateMachine, Digested {
     private static final byte VERSION = 2;

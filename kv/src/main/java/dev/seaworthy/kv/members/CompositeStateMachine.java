@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * the store's snapshot is in pieces, each after its size as 32 bits, with a size of 0 at the end, and the application's
  * snapshot follows, as its {@link HostedApplication} writes it.
  *
- * <p>Like every state machine, called only on the replica's thread.
+ * <p>Not thread-safe. Calls never overlap, as {@link StateMachine} describes.
  */
 public final class CompositeStateMachine implements StateMachine, IncrementalWork, DigestSource.Provider {
     /** Marks the commands and queries for the application. */

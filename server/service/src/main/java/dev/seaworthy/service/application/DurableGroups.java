@@ -71,7 +71,8 @@ public final class DurableGroups implements GroupApplication.Factory {
     /** For each pool, including the threads that are blocked. */
     private static final int THREADS_MAX = Math.max(1_024, THREADS);
 
-    private static final Duration BLOCKED = Duration.ofMillis(100);
+    /** A job that takes longer no longer counts towards the threads of its pool. */
+    static final Duration BLOCKED = Duration.ofMillis(100);
 
     /** Checkpoints are long, and many at once would saturate the disk. */
     private static final Duration BACKGROUND_BLOCKED = Duration.ofSeconds(30);

@@ -19,7 +19,6 @@ import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.state.StateDirectory;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -34,9 +33,6 @@ public final class DurableRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DurableRuntime.class);
     /** Queries wait for the disk, so even a small machine gains from several threads. */
     private static final int QUERY_THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
-
-    /** A query that takes longer no longer counts towards those. */
-    private static final Duration BLOCKED = Duration.ofMillis(100);
 
     private final long nodeId;
     private final Path data;
@@ -60,7 +56,10 @@ public final class DurableRuntime implements AutoCloseable {
         this.data = data;
         lanes = new LaneThreads<>(StateWorkers.Lane.class, lane -> 1, lane -> "seaworthy-state-" + lane + "-" + nodeId);
         queries = new ElasticPool(
-                "seaworthy-state-query-" + nodeId, QUERY_THREADS, DurableLimits.DEFAULT.runningQueriesMax(), BLOCKED);
+                "seaworthy-state-query-" + nodeId,
+                QUERY_THREADS,
+                DurableLimits.DEFAULT.runningQueriesMax(),
+                DurableGroups.BLOCKED);
         database = new ManagedDatabase(
                 data.resolve(StateDirectory.NAME),
                 task -> DaemonThreads.daemon("seaworthy-state-close-" + nodeId, task)
