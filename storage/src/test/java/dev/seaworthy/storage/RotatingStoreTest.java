@@ -98,12 +98,20 @@ class RotatingStoreTest {
     }
 
     @Test
-    void manyUnneededDatabasesAreDeletedWithTheNextBatch() {
+    void ofManyUnneededDatabasesFourAreLeftToBeDeletedOneByOne() {
         try (OrderedStore store = open()) {
-            append(store, 0, 6);
-            deleteBefore(store, 5);
+            append(store, 0, 8);
+            deleteBefore(store, 7);
             deleteBefore(store, 0);
-            assertEquals(List.of(5L, 7L), databases());
+            assertEquals(List.of(1L, 2L, 3L, 4L, 7L, 9L), databases());
+
+            for (int index = 8; index < 11; index++) {
+                store.write(new WriteBatch().put(KeyLayout.entryKey(index), new byte[VALUE_BYTES / 8]), true);
+            }
+            assertEquals(List.of(3L, 4L, 7L, 9L), databases());
+
+            store.reclaimSpace();
+            assertEquals(List.of(7L, 9L, 10L), databases());
         }
     }
 

@@ -74,7 +74,8 @@ final class LoadTable {
                     one.ratioTo(other, RoundResult::cpuMicros).median(),
                     Double.isFinite(written) ? String.format(Locale.ROOT, "%.2f", written) : "-");
             System.out.println(blank + " ranges: requests/s " + one.ratioTo(other, RoundResult::perSecond) + ", p99 "
-                    + one.ratioTo(other, RoundResult::p99Millis));
+                    + one.ratioTo(other, RoundResult::p99Millis) + ", p99.9 "
+                    + one.ratioTo(other, RoundResult::p999Millis));
         }
         cells++;
         disturbed += systems.stream().anyMatch(LoadTable::isDisturbed) ? 1 : 0;

@@ -46,6 +46,12 @@ public final class RotatingStore implements OrderedStore {
     /** More unneeded databases than this are worth a rotation before the newest one is full. */
     private static final int UNNEEDED_DATABASES_MAX = 4;
 
+    /**
+     * So many databases are deleted, one by one, while the newest is filled. Freeing the blocks of one can hold up the
+     * disk for tens of milliseconds, and all members have the same ones to delete at the same time.
+     */
+    private static final int DELETIONS_PER_DATABASE = 8;
+
     private final DatabaseSequence sequence;
     private final long databaseBytes;
     private final int packBytesMax;
@@ -53,6 +59,9 @@ public final class RotatingStore implements OrderedStore {
 
     /** The older databases that still have their write buffers, because a rotation was refused halfway. */
     private final NavigableSet<Long> unsealed = new TreeSet<>();
+
+    /** The databases that the last rotation has left to be deleted later. */
+    private final NavigableSet<Long> obsolete = new TreeSet<>();
 
     private final TreeMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -68,6 +77,7 @@ public final class RotatingStore implements OrderedStore {
     private int neededOlder;
     private long newest;
     private long newestBytes;
+    private long newestBytesAtDeletion;
 
     /** The newest database has no valid entry below this index. */
     private long newestFrom = Long.MAX_VALUE;
@@ -166,7 +176,11 @@ public final class RotatingStore implements OrderedStore {
         change(() -> {
             if (newestBytes >= databaseBytes << (neededOlder / DATABASES_PER_SIZE)
                     || existing.size() - 1 - neededOlder > UNNEEDED_DATABASES_MAX) {
-                rotate();
+                rotateKeeping(ranges.databases(), UNNEEDED_DATABASES_MAX);
+            } else if (!obsolete.isEmpty()
+                    && newestBytes - newestBytesAtDeletion >= databaseBytes / DELETIONS_PER_DATABASE) {
+                delete(obsolete.first());
+                newestBytesAtDeletion = newestBytes;
             }
             append(batch);
         });
@@ -218,10 +232,11 @@ public final class RotatingStore implements OrderedStore {
     }
 
     private void rotate() {
-        rotateKeeping(ranges.databases());
+        rotateKeeping(ranges.databases(), 0);
     }
 
-    private void rotateKeeping(Set<Long> needed) {
+    /** @param obsoleteMax how many of the other databases may be deleted later */
+    private void rotateKeeping(Set<Long> needed, int obsoleteMax) {
         throwIfPresent(failure());
         WriteBatch content = new WriteBatch().put(EntryRanges.KEY, ranges.encode());
         records.forEach(content::put);
@@ -229,13 +244,19 @@ public final class RotatingStore implements OrderedStore {
         unsealed.add(newest);
         existing.add(++newest);
         newestBytes = 0;
+        newestBytesAtDeletion = 0;
+        obsolete.clear();
         newestFrom = Long.MAX_VALUE;
         setStored(ranges);
         for (long number : List.copyOf(existing.headSet(newest))) {
-            if (!needed.contains(number)) {
+            if (needed.contains(number)) {
+                if (unsealed.contains(number)) {
+                    add(number, sequence.seal(number));
+                }
+            } else if (obsolete.size() < obsoleteMax && number > 0 && !unsealed.contains(number)) {
+                obsolete.add(number);
+            } else {
                 delete(number);
-            } else if (unsealed.contains(number)) {
-                add(number, sequence.seal(number));
             }
             unsealed.remove(number);
         }
@@ -252,6 +273,7 @@ public final class RotatingStore implements OrderedStore {
         }
         sequence.delete(number);
         existing.remove(number);
+        obsolete.remove(number);
     }
 
     /**
@@ -267,7 +289,7 @@ public final class RotatingStore implements OrderedStore {
         BatchCopier copier = new BatchCopier(this);
         scanFirstDatabase(copier);
         copier.flush();
-        change(() -> rotateKeeping(existing));
+        change(() -> rotateKeeping(existing, 0));
         try {
             BatchCopier.verify(digest, () -> {
                 stored.databases().forEach(this::reopenSealed);
