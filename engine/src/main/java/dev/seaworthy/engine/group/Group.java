@@ -234,7 +234,9 @@ final class Group implements Transport {
         if (replica == null) {
             return;
         }
-        if (claimant != null && frame.leaderTerm() != 0) {
+        // A group that was recovered, or deleted and created again, can have lower terms than its predecessor.
+        boolean isOwn = FrameCodec.isForDisk(frame.parts()[0], id.member().diskId());
+        if (claimant != null && frame.leaderTerm() != 0 && isOwn) {
             liveness.onClaim(claimant, frame.leaderTerm());
         }
         if (wakesLeader(frame.parts()[0])) {

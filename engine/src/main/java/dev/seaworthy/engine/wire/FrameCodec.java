@@ -58,6 +58,9 @@ public final class FrameCodec {
 
     static final int HEAD_BYTES = CHECKED_FROM + 1 + 1 + 2 + 2 * MEMBER_BYTES + Long.BYTES;
 
+    /** Only the term follows it in the head. */
+    private static final int RECIPIENT_DISK_AT = HEAD_BYTES - 2 * Long.BYTES;
+
     static final int PRE_VOTE_BODY_BYTES = ENTRY_ID_BYTES;
     static final int REQUEST_VOTE_BODY_BYTES = ENTRY_ID_BYTES + FLAG_BYTES;
     static final int VOTE_REPLY_BODY_BYTES = FLAG_BYTES;
@@ -132,6 +135,11 @@ public final class FrameCodec {
     /** Whether a frame, or its first buffer, says that it is an AppendEntriesReply. */
     public static boolean isAppendReply(ByteBuffer first) {
         return first.get(first.position() + TYPE_AT) == APPEND_ENTRIES_REPLY;
+    }
+
+    /** Whether a frame, or its first buffer, says that its recipient has this disk id. */
+    public static boolean isForDisk(ByteBuffer first, long diskId) {
+        return first.remaining() >= HEAD_BYTES && first.getLong(first.position() + RECIPIENT_DISK_AT) == diskId;
     }
 
     /** Whether a frame carries a chunk of a snapshot, given the first of the buffers from {@link #encode}. */
