@@ -40,6 +40,11 @@ public final class ApplyClock {
         return spentNanos;
     }
 
+    /** The time since the last step of a command that is incomplete; otherwise 0. */
+    long currentStepNanos() {
+        return begun > ended ? timers.now() - lastStepNanos : 0;
+    }
+
     /** How many such commands have begun. */
     public long begun() {
         return begun;

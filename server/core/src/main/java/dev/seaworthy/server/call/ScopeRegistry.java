@@ -48,6 +48,11 @@ public final class ScopeRegistry {
         return timers.now() - applying.spentNanos();
     }
 
+    /** The same, but it also stops between two steps. The other clock is set back after a pause between them. */
+    public long monotonicTimeoutClockNanos() {
+        return timeoutClockNanos() - applying.currentStepNanos();
+    }
+
     long toCoreNanos(long timeoutClockNanos) {
         return after(applying.spentNanos(), timeoutClockNanos);
     }

@@ -86,7 +86,7 @@ final class FollowerLink {
     }
 
     private void execute(long number, LeaderTask task) {
-        Execution execution = new Execution(server.scopes().timeoutClockNanos()
+        Execution execution = new Execution(server.scopes().monotonicTimeoutClockNanos()
                 + RETAINED_TIMEOUTS * server.limits().calls().timeoutNanos());
         executions.put(number, execution);
         executor.execute(task, id.term(), outcome -> {
@@ -130,7 +130,7 @@ final class FollowerLink {
             server.timers()
                     .scheduleAfter(
                             executions.firstEntry().getValue().expiresNanos
-                                    - server.scopes().timeoutClockNanos(),
+                                    - server.scopes().monotonicTimeoutClockNanos(),
                             this::expire);
         }
     }
@@ -139,7 +139,7 @@ final class FollowerLink {
         expiring = false;
         while (!executions.isEmpty()
                 && executions.firstEntry().getValue().expiresNanos
-                        <= server.scopes().timeoutClockNanos()) {
+                        <= server.scopes().monotonicTimeoutClockNanos()) {
             // The floor, and not mere removal: a late duplicate must not be executed again.
             raiseFloor(executions.firstKey() + 1);
         }
