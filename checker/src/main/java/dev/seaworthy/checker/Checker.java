@@ -6,8 +6,9 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The entry point: judges a history by the cheapest means that suffices. It first tries the witness, if the system
- * under test supplies one. If that proves nothing, it tries to decide each partition by zones or by the order of a
- * queue, and finally by search, which ends early if an operation saw a value that nothing wrote.
+ * under test supplies one. If that proves nothing, it tries to decide each partition by zones, by the order of a queue
+ * or by the dependencies between its operations, and finally by search, which ends early if an operation saw a value
+ * that nothing wrote.
  *
  * <p>An instance reuses its working space between calls, so only one thread at a time may use it. Results depend
  * neither on earlier calls nor on the workers.
@@ -38,7 +39,10 @@ public final class Checker {
     public Checker(Workers workers, BooleanSupplier isOver) {
         cheapestFirst = new PartitionedChecker(
                 "cheapest-first",
-                List.of(new ZoneDecider(), new QueueDecider(), new JustInTimeDecider(SEARCH.name(), true)),
+                List.of(
+                        new ZoneDecider(),
+                        new QueueDecider(),
+                        new AnalysisDecider(new JustInTimeDecider(SEARCH.name(), true))),
                 workers,
                 isOver);
     }

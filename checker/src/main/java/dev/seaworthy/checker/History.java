@@ -62,6 +62,30 @@ public final class History {
         return view;
     }
 
+    /**
+     * The same operations, of which none completes before the last one is invoked. That history is linearizable exactly
+     * if this one is serializable. If this one is linearizable, which is often easier to decide, it is serializable.
+     */
+    public History withoutRealTime() {
+        long end = view.stream()
+                .mapToLong(it -> it.isInfo() ? it.invocation() : it.completion())
+                .max()
+                .orElse(0);
+        return new History(view.stream()
+                .map(it -> it.isInfo() ? it : it.withTimes(it.invocation(), end))
+                .toArray(Operation[]::new));
+    }
+
+    /** The failed operations that would have changed a partition, each as if its outcome were unknown. */
+    public List<Operation> failedWrites(Model<?> model, Object partition) {
+        return view.stream()
+                .filter(Operation::isFail)
+                .map(it -> it.withEnd(null, Operation.NEVER, Outcome.INFO))
+                .filter(it -> model.objectionTo(it).isEmpty() && !model.isReadOnly(it))
+                .filter(it -> model.partitionOf(it).equals(partition))
+                .toList();
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof History that && view.equals(that.view);

@@ -1,6 +1,7 @@
 package dev.seaworthy.checker;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +11,9 @@ import java.util.Optional;
  *
  * @param key which part it is
  * @param operations the operations, in order of invocation
+ * @param history the whole history
  */
-record HistoryPart(Object key, List<Operation> operations) {
+record HistoryPart(Object key, List<Operation> operations, History history) {
     /**
      * The partitions of a history, smallest first.
      *
@@ -25,7 +27,7 @@ record HistoryPart(Object key, List<Operation> operations) {
             if (mayMatter(operation, model)) {
                 Object key = model.partitionOf(operation);
                 if (latest == null || !latest.key.equals(key)) {
-                    latest = byKey.computeIfAbsent(key, part -> new HistoryPart(part, new ArrayList<>()));
+                    latest = byKey.computeIfAbsent(key, part -> new HistoryPart(part, new ArrayList<>(), history));
                 }
                 latest.operations.add(operation);
             }
@@ -50,6 +52,36 @@ record HistoryPart(Object key, List<Operation> operations) {
             throw new IllegalArgumentException("operation " + operation.index() + ": " + objection.get());
         }
         return operation.isOk() || !model.isReadOnly(operation);
+    }
+
+    List<Operation> failed(Model<?> model) {
+        return history.failedWrites(model, key).stream()
+                .map(it -> history.operation(it.index()))
+                .toList();
+    }
+
+    /**
+     * Returns a positive result if its order has all completed operations, respects real time and fits the model.
+     *
+     * @throws IllegalStateException otherwise: the algorithm has a bug
+     */
+    <S> PartitionResult verify(Model<S> model, PartitionResult result) {
+        S state = model.initial();
+        long invoked = Long.MIN_VALUE;
+        BitSet completed = new BitSet();
+        for (int index : result.order()) {
+            Operation operation = history.operation(index);
+            invoked = Math.max(invoked, operation.invocation());
+            state = operation.completion() < invoked || completed.get(index) ? null : model.step(state, operation);
+            if (state == null) {
+                throw new IllegalStateException(result.algorithm() + " has misplaced operation " + index);
+            }
+            completed.set(index);
+        }
+        if (operations.stream().anyMatch(it -> it.isOk() && !completed.get(it.index()))) {
+            throw new IllegalStateException(result.algorithm() + " has left out a completed operation");
+        }
+        return result;
     }
 
     int size() {

@@ -54,7 +54,8 @@ final class ModelSteps<S> implements TransitionFunction {
         }
         readOnly = new boolean[examples.size()];
         for (int kind = 0; kind < readOnly.length; kind++) {
-            readOnly[kind] = model.isReadOnly(examples.get(kind));
+            readOnly[kind] = model.isReadOnly(examples.get(kind))
+                    || model instanceof Analysis.Eager eager && eager.isEager(examples.get(kind));
         }
         return new SearchProblem(new Intervals(invokedAt, completedAt), kinds, this);
     }

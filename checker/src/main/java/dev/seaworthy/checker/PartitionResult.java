@@ -23,6 +23,11 @@ record PartitionResult(Verdict verdict, String algorithm, int[] order, Conflict 
         return new PartitionResult(Verdict.UNKNOWN, algorithm, null, null, reason, visited);
     }
 
+    /** Adds to the reason, if there is one. */
+    PartitionResult withRemark(String remark) {
+        return reason == null ? this : unknown(algorithm, reason + "; " + remark, visited);
+    }
+
     PartitionResult withVisited(long all) {
         return new PartitionResult(verdict, algorithm, order, conflict, reason, all);
     }

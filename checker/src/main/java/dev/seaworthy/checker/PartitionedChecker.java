@@ -2,6 +2,7 @@ package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.search.SearchLimits;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -142,16 +143,15 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
 
         /** The names of all algorithms that decided some partition. */
         private String algorithms() {
-            StringBuilder text = new StringBuilder();
-            for (PartitionDecider decider : deciders) {
-                for (PartitionResult result : results) {
-                    if (result.algorithm().equals(decider.name())) {
-                        text.append(text.length() == 0 ? "" : " and ").append(decider.name());
-                        break;
-                    }
-                }
-            }
-            return text.length() == 0 ? name : text.toString();
+            List<String> used = Arrays.stream(results)
+                    .map(PartitionResult::algorithm)
+                    .distinct()
+                    .toList();
+            List<String> names = new ArrayList<>(
+                    deciders.stream().map(PartitionDecider::name).toList());
+            names.add(names.size() - 1, AnalysisDecider.NAME);
+            names.retainAll(used);
+            return names.isEmpty() ? name : String.join(" and ", names);
         }
 
         private Linearization joinOrders() {

@@ -25,6 +25,7 @@ final class QueueDecider implements PartitionDecider {
         if (needed > limits.memoryMaxBytes()) {
             return PartitionResult.unknown(NAME, ResultMessages.needsMemory(needed, limits, partition), 0);
         }
-        return new QueuePartition<>(partition, queue).decide();
+        PartitionResult result = new QueuePartition<>(partition, queue).decide();
+        return result.verdict() == Verdict.LINEARIZABLE ? partition.verify(model, result) : result;
     }
 }

@@ -4,20 +4,23 @@ import dev.seaworthy.checker.Refutation.Rule;
 import dev.seaworthy.checker.time.StableSort;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * Decides one queue of a history: matches the operation that enqueued each value with the one that dequeued it.
  * Operations are identified by their places in the partition.
  *
- * <p>A dequeue of unknown outcome may have removed any value that no other operation dequeued, or none. At first, none
- * of these dequeues is assumed to have taken effect. If a value must have left the queue but no dequeue of it is known,
- * one of them is assigned to it. This decides most histories and leaves the others undecided.
+ * <p>A value that was enqueued and never dequeued is <em>lost</em>. A dequeue of unknown outcome may have removed it at
+ * any time after its invocation. The earlier a value was enqueued, the earlier it must have left, so it is best to give
+ * the lost values, in that order, the dequeues of unknown outcome in theirs.
+ *
+ * <p>The values of a drain were enqueued in its order, which narrows the times of their enqueues. Within the narrowed
+ * times, two of them that are in the wrong order can change places, so the order needs no further constraint.
  */
 final class QueuePartition<S> {
     private static final int NONE = -1;
-    /** How many dequeues of unknown outcome may be assigned to values before the partition is left to the search. */
-    private static final int ASSIGNED_MAX = 32;
 
     private final HistoryPart partition;
     private final QueueLike<S> queue;
@@ -32,10 +35,20 @@ final class QueuePartition<S> {
     private int[] dequeues = new int[8];
     /** Completed dequeues that found the queue empty. */
     private final List<Integer> empties = new ArrayList<>();
-    /** Dequeues of unknown outcome not assigned to a value, in order of invocation. */
-    private final List<Integer> unassigned = new ArrayList<>();
+    /** Dequeues of unknown outcome, in order of invocation. */
+    private final List<Integer> unknown = new ArrayList<>();
 
-    private int assigned;
+    /** The lost values, by the completion of their enqueues. */
+    private final List<Integer> lost = new ArrayList<>();
+
+    /** The values that took part, by the place of their dequeue. With the empty dequeues, these are the items. */
+    private final List<Integer> present = new ArrayList<>();
+
+    /** By item: when its enqueue began and ended, and when its dequeue did. */
+    private long[][] times;
+
+    /** By item: the items of its drain whose enqueues have given it the beginning and the end of its own. */
+    private int[][] sources;
 
     QueuePartition(HistoryPart partition, QueueLike<S> queue) {
         this.partition = partition;
@@ -44,10 +57,11 @@ final class QueuePartition<S> {
 
     PartitionResult decide() {
         PartitionResult result = read();
-        while (result == null) {
-            result = attempt();
+        if (result == null) {
+            assignLostValues();
+            result = setTimes();
         }
-        return result;
+        return result == null ? findOrder() : result;
     }
 
     private Operation operation(int place) {
@@ -61,7 +75,7 @@ final class QueuePartition<S> {
             Operation operation = operation(place);
             Object value = queue.elementOf(operation).orElse(null);
             if (value == null) {
-                (operation.isOk() ? empties : unassigned).add(place);
+                (operation.isOk() ? empties : unknown).add(place);
                 continue;
             }
             int number = numberOf(value);
@@ -104,118 +118,124 @@ final class QueuePartition<S> {
         return number;
     }
 
-    /**
-     * Returns the result, or null if a dequeue of unknown outcome was assigned to a value and another attempt is
-     * needed.
-     */
-    private PartitionResult attempt() {
-        List<Integer> present = new ArrayList<>();
+    private void assignLostValues() {
         for (int value = 0; value < values.size(); value++) {
             // An enqueue of unknown outcome need not have taken effect if its value was never dequeued.
-            if (dequeues[value] != NONE || operation(enqueues[value]).isOk()) {
+            if (dequeues[value] != NONE) {
                 present.add(value);
+            } else if (operation(enqueues[value]).isOk()) {
+                lost.add(value);
             }
         }
-        int count = present.size();
-        long[][] times = new long[4][count + empties.size()];
-        for (int i = 0; i < count; i++) {
+        present.sort(Comparator.comparingInt(value -> dequeues[value]));
+        lost.sort(Comparator.comparingLong(value -> operation(enqueues[value]).completion()));
+        for (int i = 0; i < Math.min(lost.size(), unknown.size()); i++) {
+            dequeues[lost.get(i)] = unknown.get(i);
+        }
+        present.addAll(lost);
+    }
+
+    /** Returns the result if a drain contradicts the order of the enqueues, else null. */
+    private PartitionResult setTimes() {
+        times = new long[4][present.size() + empties.size()];
+        sources = new int[2][times[0].length];
+        for (int i = 0; i < present.size(); i++) {
             Operation enqueue = operation(enqueues[present.get(i)]);
-            times[0][i] = enqueue.invocation();
+            boolean follows = i > 0 && isSameDrain(dequeueOf(i - 1), dequeueOf(i));
+            sources[0][i] = follows && times[0][i - 1] > enqueue.invocation() ? sources[0][i - 1] : i;
+            times[0][i] = operation(enqueues[present.get(sources[0][i])]).invocation();
             times[1][i] = enqueue.completion();
             times[2][i] = QueueOrder.NEVER;
             times[3][i] = QueueOrder.NEVER;
-            if (dequeues[present.get(i)] != NONE) {
-                Operation dequeue = operation(dequeues[present.get(i)]);
-                times[2][i] = Math.max(enqueue.invocation(), dequeue.invocation());
-                times[3][i] = Math.min(dequeue.completion(), QueueOrder.NEVER - 1);
+            if (dequeueOf(i) != NONE) {
+                times[2][i] = Math.max(times[0][i], operation(dequeueOf(i)).invocation());
+                times[3][i] = Math.min(operation(dequeueOf(i)).completion(), QueueOrder.NEVER - 1);
                 times[1][i] = Math.min(times[1][i], times[3][i]);
             }
         }
+        for (int i = present.size() - 1; i >= 0; i--) {
+            boolean precedes = i + 1 < present.size() && isSameDrain(dequeueOf(i), dequeueOf(i + 1));
+            sources[1][i] = precedes && times[1][i + 1] < times[1][i] ? sources[1][i + 1] : i;
+            times[1][i] = times[1][sources[1][i]];
+            if (times[1][i] < times[0][i]) {
+                return contradiction(List.of(i), NONE);
+            }
+        }
+        return null;
+    }
+
+    private int dequeueOf(int item) {
+        return dequeues[present.get(item)];
+    }
+
+    private boolean isSameDrain(int one, int other) {
+        return one != NONE
+                && other != NONE
+                && queue.drainOf(operation(one)).isPresent()
+                && queue.drainOf(operation(one)).equals(queue.drainOf(operation(other)));
+    }
+
+    private PartitionResult findOrder() {
+        int count = present.size();
         QueueOrder certain = new QueueOrder(
                 Arrays.copyOf(times[0], count),
                 Arrays.copyOf(times[1], count),
                 Arrays.copyOf(times[2], count),
                 Arrays.copyOf(times[3], count));
         long[][] occupied = empties.isEmpty() ? new long[0][] : certain.occupied();
+        int last = NONE;
         for (int i = 0; i < empties.size(); i++) {
             Operation empty = operation(empties.get(i));
-            long moment = QueueOrder.emptyMoment(empty.invocation(), empty.completion(), occupied);
+            while (last + 1 < count - lost.size() && dequeueOf(last + 1) < empties.get(i)) {
+                last++;
+            }
+            boolean endsDrain = last != NONE && isSameDrain(dequeueOf(last), empties.get(i));
+            long begin = endsDrain ? times[2][last] : empty.invocation();
+            long moment = QueueOrder.emptyMoment(begin, empty.completion(), occupied);
             if (moment == QueueOrder.NEVER) {
-                List<Integer> occupants = certain.occupants(empty.invocation(), empty.completion());
-                return contradiction(
-                        occupants.stream().map(present::get).toList(), List.of(empties.get(i)), empty.completion());
+                List<Integer> items = certain.occupants(begin, empty.completion());
+                if (begin > empty.invocation()) {
+                    items.add(last);
+                }
+                return contradiction(items, empties.get(i));
             }
             for (long[] time : times) {
                 time[count + i] = moment;
             }
         }
         QueueOrder order = new QueueOrder(times[0], times[1], times[2], times[3]);
-        if (order.find()) {
-            return PartitionResult.linearizable(QueueDecider.NAME, linearization(order.order(), present, times), 0);
-        }
-        int first = present.get(order.first());
-        int second = present.get(order.second());
-        return contradiction(List.of(first, second), List.of(), times[3][order.second()]);
+        return order.find()
+                ? PartitionResult.linearizable(QueueDecider.NAME, linearization(order.order()), 0)
+                : contradiction(List.of(order.first(), order.second()), NONE);
     }
 
-    /**
-     * Handles values and empty dequeues that have no order. Refutes the history if no dequeue of unknown outcome can
-     * resolve the contradiction. Otherwise assigns such a dequeue to a value without a known one and returns null, or
-     * leaves the partition undecided if none is available.
-     */
-    private PartitionResult contradiction(List<Integer> involved, List<Integer> sawNothing, long until) {
-        List<Integer> places = new ArrayList<>(sawNothing);
-        int lost = NONE;
-        for (int value : involved) {
-            places.add(enqueues[value]);
-            if (dequeues[value] == NONE) {
-                lost = value;
-            } else {
-                places.add(dequeues[value]);
+    /** Refutes the history by items that have no order, and by an empty dequeue unless that is {@link #NONE}. */
+    private PartitionResult contradiction(List<Integer> items, int empty) {
+        TreeSet<Integer> places = new TreeSet<>(empty == NONE ? List.of() : List.of(empty));
+        int firstLost = present.size() - lost.size();
+        int lostCount = 0;
+        for (int involved : items) {
+            lostCount = Math.max(lostCount, involved - firstLost + 1);
+            for (int item : new int[] {involved, sources[0][involved], sources[1][involved]}) {
+                places.add(enqueues[present.get(item)]);
+                if (item < firstLost) {
+                    places.add(dequeueOf(item));
+                }
             }
         }
-        boolean isCertain = true;
-        for (int place : places) {
-            isCertain &= queue.isEnqueue(operation(place)) || operation(place).isOk();
-        }
-        boolean mayBeTaken = lost != NONE && earliestUnknown() <= until;
-        if (isCertain && !mayBeTaken) {
-            return refuted(Rule.NO_ORDER, places, List.of());
-        }
-        int taker = lost == NONE ? NONE : latestUnassigned(until);
-        if (taker == NONE || assigned == ASSIGNED_MAX) {
-            return undecided("a dequeue of unknown outcome may have taken one of several values");
-        }
-        dequeues[lost] = unassigned.get(taker);
-        unassigned.subList(taker, taker + 1).clear();
-        assigned++;
-        return null;
-    }
-
-    /** When the first dequeue of unknown outcome was invoked, assigned or not. */
-    private long earliestUnknown() {
-        long earliest = Long.MAX_VALUE;
-        for (int place : unassigned) {
-            earliest = Math.min(earliest, operation(place).invocation());
-        }
-        for (int value = 0; assigned > 0 && value < values.size(); value++) {
-            if (dequeues[value] != NONE && operation(dequeues[value]).isInfo()) {
-                earliest = Math.min(earliest, operation(dequeues[value]).invocation());
+        // Each dequeue of unknown outcome that came in time is needed for an earlier lost value.
+        long until = places.stream()
+                .map(this::operation)
+                .filter(Operation::isOk)
+                .mapToLong(Operation::completion)
+                .max()
+                .orElseThrow();
+        for (int i = 0; i < Math.min(lostCount, unknown.size()); i++) {
+            if (operation(unknown.get(i)).invocation() <= until) {
+                places.addAll(List.of(unknown.get(i), enqueues[lost.get(i)]));
             }
         }
-        return earliest;
-    }
-
-    /**
-     * The position in {@link #unassigned} of the last dequeue invoked by then; earlier ones are kept because they fit
-     * more values.
-     */
-    private int latestUnassigned(long until) {
-        int latest = NONE;
-        for (int i = 0; i < unassigned.size(); i++) {
-            latest = operation(unassigned.get(i)).invocation() <= until ? i : latest;
-        }
-        return latest;
+        return refuted(Rule.NO_ORDER, List.copyOf(places), List.of());
     }
 
     /**
@@ -225,7 +245,7 @@ final class QueuePartition<S> {
      * @param order the order of the items: values by their position in {@code present}, followed by the dequeues that
      *     found the queue empty
      */
-    private int[] linearization(int[] order, List<Integer> present, long[][] times) {
+    private int[] linearization(int[] order) {
         int[] places = new int[partition.size()];
         long[] moments = new long[partition.size()];
         int count = 0;

@@ -8,6 +8,7 @@ import java.util.List;
 /** The sentences in results. */
 record ResultMessages(Model<?> model) {
     private static final long MEBIBYTE = 1 << 20;
+    private static final int LISTED_MAX = 100;
 
     static String needsMemory(long neededBytes, SearchLimits limits, HistoryPart partition) {
         return "deciding " + partition + " needs about " + mebibytes(neededBytes) + " MiB of memory, but only "
@@ -56,10 +57,10 @@ record ResultMessages(Model<?> model) {
 
     private String list(List<Operation> operations) {
         StringBuilder text = new StringBuilder();
-        for (Operation operation : operations) {
+        for (Operation operation : operations.subList(0, Math.min(LISTED_MAX, operations.size()))) {
             text.append(text.length() == 0 ? "" : "; ").append(timed(operation));
         }
-        return text.toString();
+        return text + (operations.size() > LISTED_MAX ? "; and " + (operations.size() - LISTED_MAX) + " more" : "");
     }
 
     String deadEnd(Operation stuck, List<String> states, boolean moreStates, List<Operation> left) {

@@ -19,6 +19,8 @@
  *       cases that it leaves undecided.
  *   <li>Queues in which no value is enqueued twice are decided by the order in which the values must have passed
  *       through them; see {@link dev.seaworthy.checker.QueueLike}.
+ *   <li>{@link dev.seaworthy.checker.anomaly} decides sets and transactions by the dependencies between their
+ *       operations, and checks necessary conditions for counters and banks.
  *   <li>{@link dev.seaworthy.checker.search} decides everything else, for any model, within a budget.
  * </ol>
  *
@@ -40,10 +42,9 @@
  *
  * <h2>Limitations</h2>
  *
- * <p>The checker judges single objects and keys, not transactions over several partitions (a model without partitions
- * can still describe those). {@code consistency} judges weaker conditions. Deciding linearizability is NP-complete:
- * histories with many concurrent operations on one key that write the same few values again and again, or with many
- * unknown outcomes, can exhaust any budget.
+ * <p>All keys that transactions can combine are one partition. {@code consistency} judges weaker conditions. Deciding
+ * linearizability is NP-complete: histories with many concurrent operations on one key that write the same few values
+ * again and again, or with many unknown outcomes, can exhaust any budget.
  *
  * <h2>Memory</h2>
  *

@@ -122,7 +122,7 @@ class OriginDeciderTest {
         Model<?> model = Models.named(name).orElseThrow();
         CheckResult result = new Checker().check(whole, model, new Budget(1_000, 1_000));
         assertEquals(Verdict.NOT_LINEARIZABLE, result.verdict(), result::toString);
-        assertEquals("origins", result.algorithm());
+        assertEquals(name.equals("set") ? AnalysisDecider.NAME : "origins", result.algorithm());
         assertEquals(
                 List.of(whole.operation(WRITERS)),
                 result.conflict().orElseThrow().operations());
@@ -130,7 +130,11 @@ class OriginDeciderTest {
         assertEquals(Rule.NEVER_WRITTEN, why.rule());
         assertEquals(1, why.operations().size(), why::toText);
         assertTrue(
-                why.sentence().contains("is impossible: no operation that was invoked before it completed"),
+                why.sentence()
+                        .contains("is impossible: "
+                                + (name.equals("set")
+                                        ? "it was never added"
+                                        : "no operation that was invoked before it completed")),
                 why::sentence);
     }
 

@@ -74,6 +74,8 @@ final class EdnEvents {
             event.set(field, isWord && content instanceof String word ? new Keyword(word) : content, position);
         } else if (content instanceof Keyword) {
             scanner.skipRestOfKeyword();
+        } else if (name.name().equals("time")) {
+            event.setTime(content);
         }
         if (extras.isPresent()) {
             extras.get().field(name.toString(), scanner.endCapture(), field >= 0);

@@ -42,7 +42,7 @@ public final class EdnHistoryReader {
      */
     public static History read(Path file, Model<?> model) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return read(file.toString(), in, Optional.of(model), Optional.empty());
+            return read(file.toString(), in, Optional.of(model), Optional.empty(), new Timeline());
         }
     }
 
@@ -54,7 +54,12 @@ public final class EdnHistoryReader {
      * @throws HistoryFormatException if it is not a history
      */
     public static History read(String source, InputStream in) throws IOException {
-        return read(source, in, Optional.empty(), Optional.empty());
+        return read(source, in, new Timeline());
+    }
+
+    /** The same, and fills in an empty timeline. Not part of the supported API. */
+    public static History read(String source, InputStream in, Timeline timeline) throws IOException {
+        return read(source, in, Optional.empty(), Optional.empty(), timeline);
     }
 
     /**
@@ -67,7 +72,8 @@ public final class EdnHistoryReader {
     public static HistoryFile readWhole(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             ExtraFields extras = new ExtraFields();
-            return new HistoryFile(read(file.toString(), in, Optional.empty(), Optional.of(extras)), extras);
+            return new HistoryFile(
+                    read(file.toString(), in, Optional.empty(), Optional.of(extras), new Timeline()), extras);
         }
     }
 
@@ -91,19 +97,39 @@ public final class EdnHistoryReader {
         return parse(source, text, Optional.of(model));
     }
 
+    /**
+     * Reads one value in EDN, such as {@code 5} or {@code {0 100}}, in the form that it would have in a history.
+     *
+     * @param source the name of the text in error messages
+     * @return null for nil
+     * @throws HistoryFormatException if it is not one value
+     */
+    public static Object parseValue(String source, String text) {
+        InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+        ByteSource bytes = new ByteSource(source, in);
+        EdnScanner scanner = new EdnScanner(bytes);
+        Object value = scanner.value();
+        HistoryAssembler.refuseUnreadable(value, bytes);
+        if (scanner.next() != ByteSource.END) {
+            throw scanner.expected("only one value");
+        }
+        return value;
+    }
+
     private static History parse(String source, String text, Optional<Model<?>> model) {
         InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
         try {
-            return read(source, in, model, Optional.empty());
+            return read(source, in, model, Optional.empty(), new Timeline());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }
 
-    private static History read(String name, InputStream in, Optional<Model<?>> model, Optional<ExtraFields> extras)
+    private static History read(
+            String name, InputStream in, Optional<Model<?>> model, Optional<ExtraFields> extras, Timeline timeline)
             throws IOException {
         try {
-            return readText(name, in, model, extras);
+            return readText(name, in, model, extras, timeline);
         } catch (EOFException incomplete) {
             throw new HistoryFormatException(name, 1, 1, "expected more gzip data, found the end");
         } catch (ZipException damaged) {
@@ -111,11 +137,12 @@ public final class EdnHistoryReader {
         }
     }
 
-    private static History readText(String name, InputStream in, Optional<Model<?>> model, Optional<ExtraFields> extras)
+    private static History readText(
+            String name, InputStream in, Optional<Model<?>> model, Optional<ExtraFields> extras, Timeline timeline)
             throws IOException {
         try {
             ByteSource source = new ByteSource(name, Encoding.toUtf8(name, in));
-            HistoryAssembler assembler = new HistoryAssembler(source, model);
+            HistoryAssembler assembler = new HistoryAssembler(source, model, timeline);
             EdnScanner scanner = new EdnScanner(source);
             int first = scanner.next();
             if (first == ByteSource.END) {

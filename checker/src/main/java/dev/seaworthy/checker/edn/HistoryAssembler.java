@@ -5,6 +5,7 @@ import dev.seaworthy.checker.HistoryFormatException;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.anomaly.MicroOperation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +23,18 @@ final class HistoryAssembler {
     private static final String NEMESIS = "nemesis";
 
     /** Functions whose result is the observed value. Without that result, the operation cannot be checked. */
-    private static final List<String> OBSERVING_FUNCTIONS = List.of("read", "get", "dequeue", "contains", "txn");
+    private static final List<String> OBSERVING_FUNCTIONS =
+            List.of("read", "get", "dequeue", "contains", "txn", "drain", "generate");
 
     private final ByteSource source;
     private final Optional<Model<?>> model;
+    private final Timeline timeline;
     private final History.Builder history = History.builder();
     /** The operation that each process has under way. */
     private final Map<Long, Integer> underWay = new LinkedHashMap<>();
 
-    HistoryAssembler(ByteSource source, Optional<Model<?>> model) {
+    HistoryAssembler(ByteSource source, Optional<Model<?>> model, Timeline timeline) {
+        this.timeline = timeline;
         this.source = source;
         this.model = model;
     }
@@ -44,21 +48,27 @@ final class HistoryAssembler {
         return history.size();
     }
 
-    /** Adds the next event. Events of {@code :nemesis}, and of others that never invoke anything, are ignored. */
+    /**
+     * Adds the next event. Events of {@code :nemesis}, and of others that never invoke anything, only go to the
+     * timeline.
+     */
     void add(RawEvent event) {
         if (!event.has(RawEvent.PROCESS)) {
             throw problem(event.position(), "expected an operation with a :process");
         }
         if (!(event.content(RawEvent.PROCESS) instanceof Long)) {
             refuseClient(event);
-            otherEvent();
+            Object value = event.content(RawEvent.VALUE);
+            Object function = event.has(RawEvent.FUNCTION) ? event.content(RawEvent.FUNCTION) : "event";
+            otherEvent(event.time(), value == null ? String.valueOf(function) : function + " " + value);
             return;
         }
+        timeline.addEvent(event.time());
         long process = (Long) event.content(RawEvent.PROCESS);
         String type = keyword(event, ":type", RawEvent.TYPE);
-        String function = keyword(event, ":f", RawEvent.FUNCTION);
+        String function = isUnnamedTransaction(event) ? "txn" : keyword(event, ":f", RawEvent.FUNCTION);
         Object key = event.content(RawEvent.KEY);
-        refuseUnreadable(key);
+        refuseUnreadable(key, source);
         switch (type) {
             case "invoke" -> invoke(event, process, function);
             case "ok", "fail", "info" -> complete(event, process, function, type);
@@ -70,14 +80,23 @@ final class HistoryAssembler {
     }
 
     /** Counts an event of a process that is not a client. */
-    void otherEvent() {
+    void otherEvent(Object time, String text) {
         history.otherEvent();
+        timeline.addEvent(time);
+        timeline.addFault(text);
+    }
+
+    /** Elle's histories need no function. */
+    private static boolean isUnnamedTransaction(RawEvent event) {
+        return !event.has(RawEvent.FUNCTION)
+                && event.content(RawEvent.VALUE) instanceof List<?> parts
+                && parts.stream().allMatch(part -> MicroOperation.of(part) != null);
     }
 
     /** Rejects the event if it may come from a client: without it, the history could get another verdict. */
     private void refuseClient(RawEvent event) {
         Object process = event.content(RawEvent.PROCESS);
-        refuseUnreadable(process);
+        refuseUnreadable(process, source);
         boolean invokes = INVOKE.equals(event.content(RawEvent.TYPE));
         boolean isOther =
                 process instanceof Keyword name ? !invokes || NEMESIS.equals(name.name()) : NEMESIS.equals(process);
@@ -107,9 +126,9 @@ final class HistoryAssembler {
                             + history.operation(open).function() + " is under way");
         }
         Object input = event.content(RawEvent.VALUE);
-        refuseUnreadable(input);
+        refuseUnreadable(input, source);
         int operation = history.invoke(process, function, event.content(RawEvent.KEY), input);
-        objectTo(operation, event.position(RawEvent.FUNCTION));
+        objectTo(operation, positionOfFunction(event));
         underWay.put(process, operation);
         event.setOperation(operation);
     }
@@ -123,7 +142,7 @@ final class HistoryAssembler {
         Operation invoked = history.operation(open);
         if (!function.equals(invoked.function())) {
             throw problem(
-                    event.position(RawEvent.FUNCTION),
+                    positionOfFunction(event),
                     "expected :" + invoked.function() + ", which process " + process + " invoked, found :" + function);
         }
         Object key = event.content(RawEvent.KEY);
@@ -150,10 +169,14 @@ final class HistoryAssembler {
                     "expected a :value in a :" + invoked.function() + " of :type :ok, as nil if it found nothing");
         }
         Object output = event.content(RawEvent.VALUE);
-        refuseUnreadable(output);
+        refuseUnreadable(output, source);
         // Most answers repeat the argument; sharing one object halves the memory.
         history.ok(open, Objects.equals(output, invoked.input()) ? invoked.input() : output);
         objectTo(open, event.position(RawEvent.VALUE));
+    }
+
+    private static long positionOfFunction(RawEvent event) {
+        return event.position(event.has(RawEvent.FUNCTION) ? RawEvent.FUNCTION : RawEvent.VALUE);
     }
 
     private void objectTo(int operation, long position) {
@@ -165,13 +188,13 @@ final class HistoryAssembler {
         }
     }
 
-    private void refuseUnreadable(Object value) {
+    static void refuseUnreadable(Object value, ByteSource source) {
         if (value instanceof EdnScanner.Unreadable word) {
-            throw problem(word.position(), word.problem());
+            throw source.problem(word.position(), word.problem());
         }
         if (value instanceof List<?> list) {
             for (int i = 0; i < list.size(); i++) {
-                refuseUnreadable(list.get(i));
+                refuseUnreadable(list.get(i), source);
             }
         }
     }

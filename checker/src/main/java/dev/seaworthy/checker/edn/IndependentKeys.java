@@ -4,6 +4,7 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,12 +18,15 @@ import java.util.Optional;
  */
 public final class IndependentKeys {
     private static final List<String> WITHOUT_ARGUMENT =
-            List.of("read", "get", "delete", "dequeue", "acquire", "release");
+            List.of("read", "get", "delete", "dequeue", "drain", "generate", "acquire", "release");
 
     /** Functions whose answer is the value asked for. */
-    private static final List<String> READING = List.of("read", "get", "dequeue");
+    private static final List<String> READING = List.of("read", "get", "dequeue", "drain", "generate");
 
     private static final List<String> OF_SETS = List.of("add", "remove", "contains");
+
+    /** The argument of a read of a versioned register. */
+    private static final List<Object> VERSIONED_READ = Arrays.asList(null, null);
 
     private IndependentKeys() {}
 
@@ -64,7 +68,7 @@ public final class IndependentKeys {
         }
         Object argument = part(operation.input(), 1);
         boolean isArgument = WITHOUT_ARGUMENT.contains(operation.function())
-                ? argument == null
+                ? argument == null || VERSIONED_READ.equals(argument)
                 : !operation.function().equals("cas") || isPair(argument);
         return isArgument && (!operation.isOk() || answersItsKey(operation));
     }

@@ -94,7 +94,9 @@ final class LogLines {
         int start = endOfGap(afterLogger);
         String message = line.toText(start);
         if (LogSyntax.isEventOfNonClient(message)) {
-            assembler.otherEvent();
+            // Without the process and the type.
+            assembler.otherEvent(
+                    null, message.replaceFirst("\\S+\\s+\\S+\\s*", "").replace('\t', ' '));
             return false;
         }
         if (!LogSyntax.isEvent(message) && !LogSyntax.resemblesOperation(message)) {

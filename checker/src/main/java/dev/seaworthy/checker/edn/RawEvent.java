@@ -21,6 +21,7 @@ final class RawEvent {
     private final long[] positions = new long[FIELDS];
     private long position;
     private int operation;
+    private Object time;
 
     /** The field of this name, or -1 if histories do not have it. */
     static int fieldOf(Keyword name) {
@@ -38,6 +39,7 @@ final class RawEvent {
     void begin(long at) {
         position = at;
         operation = -1;
+        time = null;
         Arrays.fill(contents, null);
         Arrays.fill(positions, NOWHERE);
     }
@@ -45,6 +47,15 @@ final class RawEvent {
     void set(int field, Object content, long at) {
         contents[field] = content;
         positions[field] = at;
+    }
+
+    /** The time is an additional field, which is neither checked nor part of the history. */
+    void setTime(Object content) {
+        time = content;
+    }
+
+    Object time() {
+        return time;
     }
 
     boolean has(int field) {

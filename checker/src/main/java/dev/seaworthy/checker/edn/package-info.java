@@ -38,7 +38,8 @@
  *   <li>The format above, also with all maps in one vector or list. Commas are blanks, {@code ;} begins a comment,
  *       {@code #_} discards the next form, and metadata and tags such as {@code #jepsen.history.Op} are ignored. Only
  *       the fields above are kept, except by {@link dev.seaworthy.checker.edn.EdnHistoryReader#readWhole}. A
- *       {@code :process} such as {@code :nemesis} is not a client, and its events are ignored.
+ *       {@code :process} such as {@code :nemesis} is not a client, and its events affect no verdict. A transaction
+ *       needs no {@code :f}.
  *   <li>The order of the events is their real-time order, as in Jepsen. {@code :time} is an additional field and is
  *       never compared, because clocks may go backwards, while the recorded order does not.
  *   <li>Jepsen's log: lines with {@code jepsen.util - PROCESS<TAB>:TYPE<TAB>:F<TAB>VALUE}, or {@code jepsen.util:} or

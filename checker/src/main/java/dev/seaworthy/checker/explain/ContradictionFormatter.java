@@ -6,6 +6,7 @@ import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.RegisterAction;
 import dev.seaworthy.checker.RegisterAction.Kind;
 import dev.seaworthy.checker.Shortened;
+import dev.seaworthy.checker.anomaly.Words;
 import dev.seaworthy.checker.consistency.ValueModels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,6 +89,10 @@ final class ContradictionFormatter<S> {
         }
         List<Operation> authors = new ArrayList<>(partition);
         authors.removeIf(operation -> !action(operation).produces(value) || operation.index() == only.index());
+        Optional<Operation> failed = FailedWrites.before(only, history, model).writerOf(value);
+        if (failed.isPresent() && (authors.isEmpty() || only.precedes(authors.get(0)))) {
+            return failedWrite(only, failed.get());
+        }
         if (authors.isEmpty()) {
             return setResult(
                     Rule.NEVER_WRITTEN,
@@ -103,6 +108,14 @@ final class ContradictionFormatter<S> {
                 Rule.SEEN_BEFORE_WRITTEN,
                 describe(only) + " is impossible: it completed before any write of " + Shortened.value(value)
                         + " was invoked. The first such write was " + describe(first) + '.');
+    }
+
+    private boolean failedWrite(Operation observer, Operation failed) {
+        related.add(history.operation(failed.index()));
+        return setResult(
+                Rule.FAILED_WRITE_SEEN,
+                describe(observer) + " saw the effect of " + describe(failed) + ", which is recorded as failed."
+                        + Words.failedAdvice(failed));
     }
 
     /** Points out a value that was written and differs only in its type, as 1 and "1" do. */
@@ -125,8 +138,15 @@ final class ContradictionFormatter<S> {
         Operation only = original(0);
         List<Operation> before = new ArrayList<>(partition);
         before.removeIf(only::precedes);
-        return model.fromNowhere(before).isPresent()
-                && setResult(
+        if (model.fromNowhere(before).isEmpty()) {
+            return false;
+        }
+        // Later answers may have results from nowhere, too.
+        before.replaceAll(it -> it.completion() > only.completion() ? SubHistory.withUnknownOutcome(it) : it);
+        Optional<Operation> failed = FailedWrites.before(only, history, model).originFor(before);
+        return failed.isPresent()
+                ? failedWrite(only, failed.get())
+                : setResult(
                         Rule.NEVER_WRITTEN,
                         describe(only) + " is impossible: no operation that was invoked before it completed can have"
                                 + " produced this result, and initially " + model.describeState(model.initial()) + '.');
@@ -229,6 +249,12 @@ final class ContradictionFormatter<S> {
             }
         }
 
+        Optional<Operation> failed =
+                FailedWrites.before(observer, history, model).plainWriterOf(value, last);
+        if (failed.isPresent()) {
+            related.add(history.operation(failed.get().index()));
+            return " " + describe(failed.get()) + " would explain that." + Words.failedAdvice(failed.get());
+        }
         if (last != null) {
             related.add(last);
             return " The last operation that set it to " + Shortened.value(value) + " was " + describe(last) + '.';

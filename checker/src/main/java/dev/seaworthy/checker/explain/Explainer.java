@@ -1,5 +1,6 @@
 package dev.seaworthy.checker.explain;
 
+import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Conflict;
@@ -32,7 +33,8 @@ public final class Explainer {
     }
 
     /**
-     * Explains why the history is not linearizable. The same arguments always give the same explanation.
+     * Explains the earliest violation of the history, in whichever partition. The same arguments always give the same
+     * explanation.
      *
      * @param result the checker's verdict on this history and model
      * @param budget limits the total cost of all checks made for the explanation: the configurations entered, plus a
@@ -40,52 +42,89 @@ public final class Explainer {
      * @throws IllegalArgumentException if the verdict is not NOT_LINEARIZABLE
      */
     public <S> Explanation explain(History history, Model<S> model, CheckResult result, Budget budget) {
-        Conflict conflict = result.conflict()
+        Conflict refuted = result.conflict()
                 .orElseThrow(() -> new IllegalArgumentException("nothing to explain: " + result.verdict()));
-        List<Operation> operations = partition(history, model, conflict.partition());
         PartialCheck<S> trial = new PartialCheck<>(model, budget, isOver);
-        ShortestPrefix<S> prefix = new ShortestPrefix<>(trial, operations);
-        Reductions<S> reductions = new Reductions<>(model);
-        SubHistory<S> least;
-        if (conflict.refutation().rule() == Refutation.Rule.NO_ORDER) {
-            // These operations contradict each other without the rest of the history, however long it is.
-            List<Operation> failing = new ArrayList<>(conflict.refutation().one());
-            failing.sort((a, b) -> Integer.compare(a.index(), b.index()));
-            prefix.endWith(failing);
-            least = new HistoryShrinker<>(trial, reductions, failing).shrinkStepByStep();
-        } else {
-            prefix.find(conflict.operations());
-            least = fromNowhere(model, prefix.failing()).orElseGet(() -> {
-                List<Operation> suspects = new ArrayList<>(conflict.operations());
-                suspects.add(prefix.last());
-                return new HistoryShrinker<>(trial, reductions, answered(history, model, prefix.failing()))
-                        .shrink(suspects);
-            });
+        EarliestViolation<S> violation = EarliestViolation.find(history, trial, refuted);
+        ShortestPrefix<S> prefix = violation.prefix();
+        FailingPrefix failing = new FailingPrefix(
+                prefix.failing().size(),
+                history.operation(prefix.last().index()),
+                prefix.isShortest(),
+                prefix.longest());
+        if (violation.conflict().anomaly().isPresent()) {
+            return ofAnomaly(history, trial, violation, failing);
         }
+        Reductions<S> reductions = new Reductions<>(model);
+        SubHistory<S> least = shrink(history, trial, violation, reductions);
         Optional<String> stoppedEarly = stoppedEarly(trial, budget);
 
         List<AttemptedOrder> attempts = new OrderEnumerator<>(least, model, reductions).find(history.operations());
         List<Precedence> order = order(least, history);
         ContradictionFormatter<S> wording =
-                new ContradictionFormatter<>(history, operations, model, least, order, attempts);
+                new ContradictionFormatter<>(history, violation.operations(), model, least, order, attempts);
         return new Explanation(
-                conflict.partition(),
+                violation.conflict().partition(),
                 wording.rule(),
                 wording.sentence(),
-                new FailingPrefix(
-                        prefix.failing().size(),
-                        history.operation(prefix.last().index()),
-                        prefix.isShortest(),
-                        prefix.longest()),
+                failing,
                 new InitialCondition(
                         least.start(),
                         least.states().stream().map(reductions::describe).toList()),
-                culprits(least, history, model),
+                culprits(least.operations(), history, model),
                 order,
                 wording.related(),
                 attempts,
                 stoppedEarly,
-                trial.cost());
+                trial.cost(),
+                Optional.empty(),
+                violation.scope());
+    }
+
+    private static <S> SubHistory<S> shrink(
+            History history, PartialCheck<S> trial, EarliestViolation<S> violation, Reductions<S> reductions) {
+        Conflict conflict = violation.conflict();
+        ShortestPrefix<S> prefix = violation.prefix();
+        if (conflict.refutation().rule() == Refutation.Rule.NO_ORDER) {
+            // These operations contradict each other without the rest of the history, however long it is.
+            List<Operation> failing = new ArrayList<>(conflict.refutation().one());
+            failing.sort((a, b) -> Integer.compare(a.index(), b.index()));
+            return new HistoryShrinker<>(trial, reductions, failing).shrinkStepByStep();
+        }
+        return fromNowhere(trial.model(), prefix.failing()).orElseGet(() -> {
+            List<Operation> suspects = new ArrayList<>(conflict.operations());
+            suspects.add(prefix.last());
+            return new HistoryShrinker<>(trial, reductions, answered(history, trial.model(), prefix.failing()))
+                    .shrink(suspects);
+        });
+    }
+
+    /** An anomaly is its own proof. */
+    private static <S> Explanation ofAnomaly(
+            History history, PartialCheck<S> trial, EarliestViolation<S> violation, FailingPrefix prefix) {
+        Anomaly anomaly = violation.conflict().anomaly().orElseThrow();
+        Model<S> model = trial.model();
+        List<Operation> operations = anomaly.operations().stream()
+                .map(it -> history.operation(it.index()))
+                .toList();
+        return new Explanation(
+                violation.conflict().partition(),
+                operations.size() == 1
+                                && model.fromNowhere(violation.prefix().failing())
+                                        .isPresent()
+                        ? Rule.NEVER_WRITTEN
+                        : Rule.NO_ORDER,
+                anomaly.sentence(),
+                prefix,
+                new InitialCondition(InitialCondition.Kind.INITIAL, List.of(model.describeState(model.initial()))),
+                culprits(operations, history, model),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                trial.cost(),
+                Optional.of(anomaly),
+                violation.scope());
     }
 
     /**
@@ -107,17 +146,6 @@ public final class Explainer {
         return answered;
     }
 
-    private static List<Operation> partition(History history, Model<?> model, Object partition) {
-        List<Operation> operations = new ArrayList<>();
-        for (Operation operation : history.operations()) {
-            boolean matters = operation.isOk() || operation.isInfo() && !model.isReadOnly(operation);
-            if (matters && model.partitionOf(operation).equals(partition)) {
-                operations.add(operation);
-            }
-        }
-        return operations;
-    }
-
     private static Optional<String> stoppedEarly(PartialCheck<?> trial, Budget budget) {
         if (trial.isOver()) {
             return Optional.of("the time limit was reached before every operation had been tested");
@@ -131,9 +159,9 @@ public final class Explainer {
                 : Optional.empty();
     }
 
-    private static List<Culprit> culprits(SubHistory<?> least, History history, Model<?> model) {
+    private static List<Culprit> culprits(List<Operation> operations, History history, Model<?> model) {
         List<Culprit> culprits = new ArrayList<>();
-        for (Operation operation : least.operations()) {
+        for (Operation operation : operations) {
             Operation original = history.operation(operation.index());
             culprits.add(new Culprit(original, model.describe(original), operation.isInfo()));
         }

@@ -1,5 +1,7 @@
 package dev.seaworthy.checker.explain;
 
+import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,9 @@ import java.util.Optional;
  * @param attempts the longest orders of {@code operations}; empty if there are too many operations
  * @param stoppedEarly why the sub-history may not be minimal, if so
  * @param cost how much of the budget was spent
+ * @param anomaly present if the dependencies between the operations prove the contradiction. The operations are then
+ *     those that the proof names, and are not minimized
+ * @param scope what is known about the other partitions
  */
 public record Explanation(
         Object partition,
@@ -37,7 +42,9 @@ public record Explanation(
         List<Operation> related,
         List<AttemptedOrder> attempts,
         Optional<String> stoppedEarly,
-        long cost) {
+        long cost,
+        Optional<Anomaly> anomaly,
+        Scope scope) {
 
     public Explanation {
         operations = List.copyOf(operations);
@@ -48,7 +55,33 @@ public record Explanation(
 
     /** Whether no operation, completion or order can be removed from {@code operations}. */
     public boolean isMinimal() {
-        return stoppedEarly.isEmpty();
+        return stoppedEarly.isEmpty() && anomaly.isEmpty();
+    }
+
+    /** The kind of contradiction, as a headline. */
+    public String title() {
+        return anomaly.map(it -> "Anomaly: " + it.name()).orElse(rule.title());
+    }
+
+    /** An explanation of {@code recorded.withoutRealTime()}, with the times that were recorded. */
+    public Explanation forSerializability(History recorded) {
+        return new Explanation(
+                partition,
+                rule,
+                sentence,
+                prefix,
+                start,
+                operations.stream()
+                        .map(it -> new Culprit(
+                                recorded.operation(it.operation().index()), it.description(), it.isOptional()))
+                        .toList(),
+                order,
+                related,
+                attempts,
+                stoppedEarly,
+                cost,
+                anomaly,
+                new Scope(scope.partitions(), scope.failing(), false, false));
     }
 
     /** The explanation as lines of text, for people. */

@@ -1,7 +1,10 @@
 package dev.seaworthy.checker.explain;
 
+import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.Dependency;
 import dev.seaworthy.checker.Operation;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes an explanation as one JSON object.
@@ -12,7 +15,8 @@ import java.util.List;
  * it never completed) and {@code optional}; {@code order}, pairs of indexes of which the first completed before the
  * second was invoked; {@code related}, indexes; {@code attempts}, each with {@code start}, {@code steps} of
  * {@code index} and {@code state}, {@code stuck} and {@code blocked}; {@code minimal}, {@code stoppedEarly} (null or
- * why), {@code cost}.
+ * why), {@code cost}; {@code anomaly} (null or its name), {@code cycle}, each with {@code before}, {@code after},
+ * {@code kind} and {@code reason}; {@code failingPartitions} and {@code earliest}.
  */
 final class ExplanationJson {
     private final JsonText json = new JsonText();
@@ -27,7 +31,7 @@ final class ExplanationJson {
         json.beginObject();
         json.name("partition").value(String.valueOf(explanation.partition()));
         json.name("rule").value(explanation.rule().name());
-        json.name("title").value(explanation.rule().title());
+        json.name("title").value(explanation.title());
         json.name("sentence").value(explanation.sentence());
         writePrefix(explanation.prefix());
         json.name("start").beginObject();
@@ -37,6 +41,11 @@ final class ExplanationJson {
         explanation.operations().forEach(this::writeCulprit);
         json.endArray();
         writeReasons(json, explanation.order(), explanation.related(), explanation.attempts());
+        json.name("anomaly").value(explanation.anomaly().map(Anomaly::name).orElse(null));
+        writeCycle(json, explanation.anomaly());
+        json.name("failingPartitions").value(explanation.scope().failing());
+        json.name("earliest")
+                .value(explanation.scope().isEarliest() && explanation.prefix().isShortest());
         json.name("minimal").value(explanation.isMinimal());
         json.name("stoppedEarly").value(explanation.stoppedEarly().orElse(null));
         return json.name("cost").value(explanation.cost()).endObject();
@@ -75,6 +84,18 @@ final class ExplanationJson {
         writeIndexes(json, related);
         json.name("attempts").beginArray();
         attempts.forEach(attempt -> writeAttempt(json, attempt));
+        json.endArray();
+    }
+
+    /** The member {@code cycle} of an object. */
+    static void writeCycle(JsonText json, Optional<Anomaly> anomaly) {
+        json.name("cycle").beginArray();
+        for (Dependency step : anomaly.map(Anomaly::cycle).orElse(List.of())) {
+            json.beginObject().name("before").value(step.before().index());
+            json.name("after").value(step.after().index());
+            json.name("kind").value(step.kind().word());
+            json.name("reason").value(step.reason()).endObject();
+        }
         json.endArray();
     }
 

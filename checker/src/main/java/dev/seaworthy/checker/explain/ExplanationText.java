@@ -1,5 +1,7 @@
 package dev.seaworthy.checker.explain;
 
+import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.Dependency;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Shortened;
 import java.util.ArrayList;
@@ -17,11 +19,11 @@ final class ExplanationText {
 
     static String of(Explanation explanation) {
         StringBuilder text = new StringBuilder();
-        text.append(explanation.rule().title());
+        text.append(explanation.title());
         if (!explanation.partition().equals("")) {
             text.append(" on ").append(explanation.partition());
         }
-        text.append('\n').append(explanation.sentence()).append("\n\n");
+        text.append('\n').append(sentence(explanation)).append("\n\n");
         text.append(row("operation", "process", "from..to", "what"));
         List<Culprit> culprits = explanation.operations();
         for (Culprit culprit : culprits.subList(0, Math.min(ROWS_MAX, culprits.size()))) {
@@ -30,6 +32,18 @@ final class ExplanationText {
         text.append(culprits.size() > ROWS_MAX ? "  and " + (culprits.size() - ROWS_MAX) + " more\n\n" : "\n");
         notes(explanation).forEach(note -> text.append(note).append('\n'));
         return text.toString();
+    }
+
+    /** A cycle has one line for each dependency. */
+    static String sentence(Explanation explanation) {
+        List<Dependency> cycle = explanation.anomaly().map(Anomaly::cycle).orElse(List.of());
+        StringBuilder lines = new StringBuilder(
+                cycle.isEmpty() ? explanation.sentence() : "Each operation must precede the next, in a cycle:");
+        for (Dependency step : cycle) {
+            lines.append("\n  #" + step.before().index() + " → #" + step.after().index() + " ("
+                    + step.kind().word() + "): " + step.reason() + '.');
+        }
+        return lines.toString();
     }
 
     /** The operation in words, and a note if the contradiction does not depend on its completion. */
@@ -62,18 +76,28 @@ final class ExplanationText {
                             + o.after().index() + " was invoked"));
             notes.add("Every order must respect this: " + String.join("; ", pairs) + '.');
         }
-        notes.add(start(explanation.start()));
-        FailingPrefix prefix = explanation.prefix();
-        String last = "#" + prefix.last().index();
-        notes.add(
-                prefix.isShortest()
-                        ? "The history stops being linearizable when " + last + " completes."
-                        : "The history is not linearizable up to the completion of " + last
-                                + ". It may stop being linearizable even earlier.");
-        notes.add(explanation
-                .stoppedEarly()
-                .map(why -> "There may be a smaller contradiction: " + why + '.')
-                .orElse("None of these operations can be left out: the others do not contradict each other."));
+        if (explanation.anomaly().isEmpty()) {
+            notes.add(start(explanation.start()));
+        }
+        Scope scope = explanation.scope();
+        String last = "#" + explanation.prefix().last().index();
+        if (scope.hasRealTime()) {
+            notes.add(
+                    explanation.prefix().isShortest() && scope.isEarliest()
+                            ? "The history stops being linearizable when " + last + " completes."
+                            : "The history is not linearizable up to the completion of " + last
+                                    + ". It may stop being linearizable even earlier.");
+        }
+        if (scope.failing() > 1) {
+            notes.add((scope.isEarliest() ? "" : "At least ") + scope.failing() + " of the " + scope.partitions()
+                    + " partitions have a violation.");
+        }
+        if (explanation.anomaly().isEmpty()) {
+            notes.add(explanation
+                    .stoppedEarly()
+                    .map(why -> "There may be a smaller contradiction: " + why + '.')
+                    .orElse("None of these operations can be left out: the others do not contradict each other."));
+        }
         return notes;
     }
 

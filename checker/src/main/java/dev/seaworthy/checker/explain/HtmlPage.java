@@ -4,6 +4,7 @@ import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.edn.Timeline;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,53 +20,64 @@ import java.util.Optional;
  * script.
  */
 public final class HtmlPage {
+    private static final int FAULTS_LISTED_MAX = 4;
+
+    /**
+     * What a page shows beside the verdict.
+     *
+     * @param title the name of the history, such as its file name
+     * @param remarks sentences about the history, such as the weaker guarantees it satisfies
+     * @param isSerializability whether the verdict disregards real time
+     */
+    public record Context(String title, List<String> remarks, Timeline timeline, boolean isSerializability) {}
+
     private HtmlPage() {}
 
     /**
      * Renders the page.
      *
-     * @param title the name of the history, such as its file name
      * @param result the verdict on the history
      * @param explanation why the history is not linearizable; present exactly if it is not
-     * @param remarks sentences about the history, shown with the explanation, such as the weaker guarantees it
-     *     satisfies
      * @throws IllegalArgumentException if the explanation is present but not needed, or needed but missing
      */
     public static <S> String of(
-            String title,
-            History history,
-            Model<S> model,
-            CheckResult result,
-            Optional<Explanation> explanation,
-            List<String> remarks) {
+            History history, Model<S> model, CheckResult result, Optional<Explanation> explanation, Context context) {
         if (explanation.isPresent() != result.conflict().isPresent()) {
             throw new IllegalArgumentException("an explanation goes with a bad verdict: " + result.verdict());
         }
         String style = PageTemplate.resource(HtmlPage.class, "page.css");
         String script = PageTemplate.resource(HtmlPage.class, "page.js");
         Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("title", PageTemplate.escape(title));
-        parts.put("verdict", verdict(title, model, result, explanation));
+        parts.put("title", PageTemplate.escape(context.title()));
+        parts.put("verdict", verdict(context, model, result, explanation));
         parts.put("headline", PageTemplate.escape(headline(result, explanation)));
-        parts.put("sentence", PageTemplate.escape(sentence(result, explanation)));
-        parts.put("rows", rows(explanation));
-        parts.put("notes", notes(explanation, remarks));
+        parts.put("sentence", PageTemplate.escape(sentence(result, explanation, context)));
+        parts.put("rows", rows(explanation, context.timeline()));
+        parts.put("notes", notes(explanation, context));
         parts.put("style", style);
         parts.put("styleHash", PageTemplate.hash(style));
         parts.put("script", script);
         parts.put("scriptHash", PageTemplate.hash(script));
-        parts.put("data", PageData.of(history, model, result, explanation));
+        parts.put("data", PageData.of(history, model, result, explanation, context.timeline()));
         return PageTemplate.fill(PageTemplate.resource(HtmlPage.class, "page.html"), parts);
     }
 
-    private static String verdict(String title, Model<?> model, CheckResult result, Optional<Explanation> explanation) {
-        String name = result.verdict().name().replace('_', ' ');
+    /** The name of a verdict, such as {@code NOT_SERIALIZABLE}. */
+    public static String verdictName(CheckResult result, boolean isSerializability) {
+        return isSerializability
+                ? result.verdict().name().replace("LINEARIZABLE", "SERIALIZABLE")
+                : result.verdict().name();
+    }
+
+    private static String verdict(
+            Context context, Model<?> model, CheckResult result, Optional<Explanation> explanation) {
+        String name = verdictName(result, context.isSerializability()).replace('_', ' ');
         String part = explanation
                 .map(Explanation::partition)
                 .filter(partition -> !partition.equals(""))
                 .map(partition -> ", on " + partition)
                 .orElse("");
-        String text = " · " + title + ": " + String.format(Locale.ROOT, "%,d", result.operations())
+        String text = " · " + context.title() + ": " + String.format(Locale.ROOT, "%,d", result.operations())
                 + " operations on a " + model.name() + part;
         return (result.isLinearizable() ? "<b class=\"good\">" : "<b>") + PageTemplate.escape(name) + "</b>"
                 + PageTemplate.escape(text);
@@ -73,38 +85,57 @@ public final class HtmlPage {
 
     private static String headline(CheckResult result, Optional<Explanation> explanation) {
         return explanation
-                .map(e -> e.rule().title())
+                .map(Explanation::title)
                 .orElse(result.isLinearizable() ? "A valid order exists" : "No verdict");
     }
 
-    private static String sentence(CheckResult result, Optional<Explanation> explanation) {
+    private static String sentence(CheckResult result, Optional<Explanation> explanation, Context context) {
         return explanation
-                .map(Explanation::sentence)
+                .map(ExplanationText::sentence)
                 .or(result::reason)
-                .orElse("Every operation can have taken effect between its invocation and its completion, in the order"
-                        + " of the numbers.");
+                .orElse("Every operation can have taken effect"
+                        + (context.isSerializability() ? "" : " between its invocation and its completion,")
+                        + " in the order of the numbers.");
     }
 
-    private static String rows(Optional<Explanation> explanation) {
+    private static String rows(Optional<Explanation> explanation, Timeline timeline) {
         List<Culprit> culprits = explanation.map(Explanation::operations).orElse(List.of());
         StringBuilder rows = new StringBuilder();
         for (Culprit culprit : culprits.subList(0, Math.min(ExplanationText.ROWS_MAX, culprits.size()))) {
-            rows.append(row(culprit.operation(), ExplanationText.describe(culprit)));
+            rows.append(row(culprit.operation(), ExplanationText.describe(culprit), timeline));
         }
         int more = culprits.size() - ExplanationText.ROWS_MAX;
         return rows + (more > 0 ? "<tr><td>and " + more + " more</td></tr>\n" : "");
     }
 
-    private static String row(Operation operation, String what) {
-        String completed = operation.isInfo() ? "never" : Long.toString(operation.completion());
+    private static String row(Operation operation, String what, Timeline timeline) {
+        String completed = operation.isInfo() ? "never" : time(operation.completion(), timeline);
         return "<tr tabindex=\"0\" data-op=\"" + operation.index() + "\"><td>#" + operation.index() + "</td><td>"
-                + operation.process() + "</td><td>" + PageTemplate.escape(what) + "</td><td>" + operation.invocation()
+                + operation.process() + "</td><td>" + PageTemplate.escape(what) + "</td><td>"
+                + time(operation.invocation(), timeline)
                 + "</td><td>" + completed + "</td></tr>\n";
     }
 
-    private static String notes(Optional<Explanation> explanation, List<String> remarks) {
-        List<String> all = new ArrayList<>(remarks);
+    private static String time(long position, Timeline timeline) {
+        String seconds = PageData.seconds(timeline, position);
+        return position + (seconds.isEmpty() ? "" : " (" + seconds + ")");
+    }
+
+    private static String notes(Optional<Explanation> explanation, Context context) {
+        List<String> all = new ArrayList<>(context.remarks());
         explanation.ifPresent(e -> all.addAll(ExplanationText.notes(e)));
+        long end = explanation
+                .filter(e -> e.scope().hasRealTime())
+                .map(e -> e.prefix().last().completion())
+                .orElse(-1L);
+        List<String> faults = context.timeline().faults().stream()
+                .filter(it -> it.position() < end)
+                .map(it -> PageData.describe(context.timeline(), it))
+                .toList();
+        if (!faults.isEmpty()) {
+            List<String> last = faults.subList(Math.max(0, faults.size() - FAULTS_LISTED_MAX), faults.size());
+            all.add("The last faults before the violation: " + String.join("; ", last) + '.');
+        }
         StringBuilder notes = new StringBuilder();
         all.forEach(
                 note -> notes.append("<li>").append(PageTemplate.escape(note)).append("</li>\n"));

@@ -5,20 +5,27 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Linearization;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.edn.Timeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The data that the page's script draws: the operations of the partition, or those around the error if there are too
  * many, as arrays of {@code [index, process, words, outcome, invoked, completed, from, to, place, state]}.
  * {@code invoked} and {@code completed} are ranks among all times shown ({@code completed} is -1 for never);
  * {@code from} and {@code to} are the times as text; {@code place} is the position in the longest known order, from 1,
- * or 0 if the operation is not in it; {@code state} is the number of the state after it.
+ * or 0 if the operation is not in it; {@code state} is the number of the state after it. {@code clock} has the recorded
+ * time of each rank, or an empty text, and {@code faults} has {@code [rank, words]} with the rank of the next time
+ * shown.
  */
 final class PageData<S> {
     /** More operations would take a browser too long. */
@@ -30,13 +37,16 @@ final class PageData<S> {
     private final Optional<Explanation> explanation;
     private final List<Operation> longest;
     private final List<Operation> operations;
+    private final Timeline timeline;
     private final int all;
     private final TreeMap<Integer, Integer> placeOf = new TreeMap<>();
     private final TreeMap<Integer, Integer> stateOf = new TreeMap<>();
     private final LinkedHashMap<String, Integer> states = new LinkedHashMap<>();
     private final JsonText json = new JsonText();
 
-    private PageData(History history, Model<S> model, CheckResult result, Optional<Explanation> explanation) {
+    private PageData(
+            History history, Model<S> model, CheckResult result, Optional<Explanation> explanation, Timeline timeline) {
+        this.timeline = timeline;
         this.model = model;
         this.explanation = explanation;
         longest = explanation
@@ -49,8 +59,9 @@ final class PageData<S> {
         operations = around(wanted);
     }
 
-    static <S> String of(History history, Model<S> model, CheckResult result, Optional<Explanation> explanation) {
-        return new PageData<>(history, model, result, explanation).write();
+    static <S> String of(
+            History history, Model<S> model, CheckResult result, Optional<Explanation> explanation, Timeline timeline) {
+        return new PageData<>(history, model, result, explanation, timeline).write();
     }
 
     private boolean isIn(Object partition, Operation operation) {
@@ -63,9 +74,21 @@ final class PageData<S> {
         if (wanted.size() <= OPERATIONS_MAX) {
             return wanted;
         }
-        int last = explanation.map(e -> wanted.indexOf(e.prefix().last())).orElse(0);
+        TreeSet<Integer> named = new TreeSet<>();
+        explanation.ifPresent(e -> {
+            e.operations().stream()
+                    .limit(ExplanationText.ROWS_MAX)
+                    .forEach(it -> named.add(it.operation().index()));
+            e.related().forEach(it -> named.add(it.index()));
+        });
+        int middle = named.isEmpty() ? 0 : named.last();
+        int last = (int) wanted.stream().filter(it -> it.index() < middle).count();
         int from = Math.max(0, Math.min(last - OPERATIONS_MAX / 2, wanted.size() - OPERATIONS_MAX));
-        return wanted.subList(from, from + OPERATIONS_MAX);
+        return IntStream.range(0, wanted.size())
+                .filter(at -> at >= from && at < from + OPERATIONS_MAX
+                        || named.contains(wanted.get(at).index()))
+                .mapToObj(wanted::get)
+                .toList();
     }
 
     private String write() {
@@ -78,9 +101,37 @@ final class PageData<S> {
             write(operation, times);
         }
         json.endArray();
+        writeTimeline(times);
         json.name("states").strings(states.keySet());
         writeExplanation();
         return json.endObject().toString();
+    }
+
+    private void writeTimeline(long[] times) {
+        json.name("clock")
+                .strings(Arrays.stream(times)
+                        .mapToObj(it -> seconds(timeline, it))
+                        .toList());
+        json.name("faults").beginArray();
+        for (Timeline.Fault fault : timeline.faults()) {
+            int rank = Arrays.binarySearch(times, fault.position());
+            json.beginArray()
+                    .value(rank < 0 ? -rank - 1 : rank)
+                    .value(describe(timeline, fault))
+                    .endArray();
+        }
+        json.endArray();
+    }
+
+    /** The recorded time of an event; empty if there is none. */
+    static String seconds(Timeline timeline, long position) {
+        OptionalLong nanos = timeline.nanosAt(position);
+        return nanos.isEmpty() ? "" : String.format(Locale.ROOT, "%.3f s", nanos.getAsLong() / 1e9);
+    }
+
+    static String describe(Timeline timeline, Timeline.Fault fault) {
+        String time = seconds(timeline, fault.position());
+        return truncate(fault.text()) + " at " + (time.isEmpty() ? "event " + fault.position() : time);
     }
 
     /** Replays the longest order and records the state after each operation that is shown. */
@@ -139,7 +190,9 @@ final class PageData<S> {
 
     private void writeExplanation() {
         List<Culprit> culprits = explanation.map(Explanation::operations).orElse(List.of());
-        json.name("last").value(explanation.map(e -> e.prefix().last().index()).orElse(-1));
+        boolean hasRealTime = explanation.map(e -> e.scope().hasRealTime()).orElse(false);
+        json.name("last").value(hasRealTime ? explanation.get().prefix().last().index() : -1);
+        ExplanationJson.writeCycle(json, explanation.flatMap(Explanation::anomaly));
         json.name("culprits");
         ExplanationJson.writeIndexes(
                 json, culprits.stream().map(Culprit::operation).toList());

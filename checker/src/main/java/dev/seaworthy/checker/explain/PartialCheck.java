@@ -3,6 +3,7 @@ package dev.seaworthy.checker.explain;
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Checker;
+import dev.seaworthy.checker.Conflict;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.LinearizabilityChecker;
 import dev.seaworthy.checker.Model;
@@ -10,6 +11,7 @@ import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.Workers;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -53,6 +55,20 @@ final class PartialCheck<S> {
         CheckResult result = whole.check(history, model, new Budget(left, rememberedMax, memoryMaxBytes));
         chargeBudget(history, result);
         return result;
+    }
+
+    /** The conflict of a history if it is an anomaly. Finding that needs no search, and so no budget. */
+    Optional<Conflict> refute(List<Operation> operations) {
+        return new Checker()
+                .check(History.of(operations), model, new Budget(0, 0))
+                .conflict()
+                .filter(it -> it.anomaly().isPresent());
+    }
+
+    /** Another instance, with half of the remaining budget. The caller charges its cost to this one. */
+    PartialCheck<S> half() {
+        return new PartialCheck<>(
+                model, new Budget(Math.max(0, costMax - cost) / 2, rememberedMax, memoryMaxBytes), isOver);
     }
 
     /** Whether the part has no order from any of its assumed states. */

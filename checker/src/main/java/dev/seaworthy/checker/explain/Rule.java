@@ -4,6 +4,8 @@ package dev.seaworthy.checker.explain;
 public enum Rule {
     /** An operation saw a value that was never written. */
     NEVER_WRITTEN("A value that was never written"),
+    /** An operation saw the effect of one that is recorded as failed. */
+    FAILED_WRITE_SEEN("The effect of a failed operation was seen"),
     /** An operation saw a value before any write of it was invoked. */
     SEEN_BEFORE_WRITTEN("A value seen before it was written"),
     /** An operation saw a value after another one had certainly replaced it. */
@@ -14,7 +16,7 @@ public enum Rule {
     TAKEN_TWICE("One value was replaced twice"),
     /** Two values would both have to be current at the same time. */
     TWO_AT_ONCE("Two values at once"),
-    /** None of the above; the attempted orders show where each of them ends. */
+    /** None of the above; an anomaly, or else the attempted orders, show why. */
     NO_ORDER("No valid order");
 
     private final String title;

@@ -103,6 +103,9 @@ record Translation(String model, List<KnossosOperation> words) {
         if (operation.function().equals("enqueue")) {
             return KnossosOperation.of(operation, "enqueue", operation.input());
         }
+        if (operation.function().equals("drain")) {
+            throw new UntranslatableException("a drain");
+        }
         if (operation.isInfo()) {
             throw new UntranslatableException("a dequeue of unknown outcome");
         }

@@ -1,26 +1,29 @@
 package dev.seaworthy.checker.model;
 
+import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
+import dev.seaworthy.checker.anomaly.BalanceBounds;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * A counter that starts at 0. {@code add} adds a whole number, which may be negative; {@code read} returns the count. A
- * number returned by an add is the sum, unless the answers of the history only repeat the arguments. Each key is a
- * separate counter.
+ * A counter. {@code add} adds a whole number, which may be negative; {@code read} returns the count. A number returned
+ * by an add is the sum, unless the answers of the history only repeat the arguments. Each key is a separate counter.
  *
  * @param answersRepeat whether the answer to an add is its argument and proves nothing
  */
-record Counter(boolean answersRepeat) implements Model<Long> {
-    @Override
-    public String name() {
-        return "counter";
+record Counter(boolean answersRepeat, Long initial) implements Model<Long>, Analysis.Source {
+    Counter(boolean answersRepeat) {
+        this(answersRepeat, 0L);
     }
 
     @Override
-    public Long initial() {
-        return 0L;
+    public String name() {
+        return "counter";
     }
 
     @Override
@@ -38,6 +41,30 @@ record Counter(boolean answersRepeat) implements Model<Long> {
     }
 
     @Override
+    public Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed) {
+        BalanceBounds bounds = new BalanceBounds("the count");
+        TreeMap<Long, Integer> reads = new TreeMap<>();
+        for (Operation operation : operations) {
+            if (isRead(operation)) {
+                bounds.addRead(operation, (Long) countSeenBy(operation));
+                reads.merge((Long) countSeenBy(operation), 1, Integer::sum);
+            } else {
+                bounds.addChange(operation, (Long) operation.input());
+            }
+        }
+        try {
+            if (bounds.check(initial) != null) {
+                failed.get().forEach(add -> bounds.addFailed(add, (Long) add.input()));
+                return new Analysis.Refuted(bounds.check(initial));
+            }
+        } catch (ArithmeticException overflow) {
+            return new Analysis.Skipped("a sum exceeds 64 bits");
+        }
+        Model<?> reduced = bounds.neverDecreases() ? new UnreadCounts(this, reads) : this;
+        return new Analysis.Reduced("each read is within the bounds that the adds allow", reduced, operations);
+    }
+
+    @Override
     public Object kindOf(Operation operation) {
         return OperationKind.byAnyone(operation);
     }
@@ -52,7 +79,7 @@ record Counter(boolean answersRepeat) implements Model<Long> {
         return read.output() == null ? Long.valueOf(0) : read.output();
     }
 
-    private static boolean isRead(Operation operation) {
+    static boolean isRead(Operation operation) {
         return operation.function().equals("read");
     }
 

@@ -4,26 +4,29 @@ import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.QueueLike;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * A queue that starts empty. {@code enqueue} appends its input; {@code dequeue} removes and returns the first value, or
- * returns nil or {@code :absent} if there is none. Each key is a separate queue. The state lists the values, oldest
- * first.
+ * returns nil or {@code :absent} if there is none. Each key is a separate queue.
+ *
+ * <p>A {@code drain} is one of the dequeues that {@link QueueDrains} has made of it. Its input is the number of the
+ * drain and its own, and it must follow the earlier steps.
  */
-final class FifoQueue implements QueueLike<List<Object>> {
+final class FifoQueue implements QueueLike<FifoQueue.State> {
+    /** @param steps by drain, the number of its latest step */
+    record State(ValueSequence values, ValueMap steps) {}
+
     @Override
     public String name() {
         return "fifo-queue";
     }
 
     @Override
-    public List<Object> initial() {
-        return List.of();
+    public State initial() {
+        return new State(ValueSequence.EMPTY, ValueMap.EMPTY);
     }
 
     @Override
@@ -37,18 +40,31 @@ final class FifoQueue implements QueueLike<List<Object>> {
     }
 
     @Override
-    public List<Object> step(List<Object> state, Operation operation) {
+    public Optional<Object> drainOf(Operation operation) {
+        return operation.isOk() && operation.function().equals("drain")
+                ? Optional.of(((List<?>) operation.input()).get(0))
+                : Optional.empty();
+    }
+
+    @Override
+    public State step(State state, Operation operation) {
         if (isEnqueue(operation)) {
-            ArrayList<Object> longer = new ArrayList<>(state.size() + 1);
-            longer.addAll(state);
-            longer.add(operation.input());
-            return Collections.unmodifiableList(longer);
+            return new State(state.values().with(operation.input()), state.steps());
         }
-        Object first = state.isEmpty() ? Keyword.ABSENT : state.get(0);
-        if (operation.isOk() && !Keyword.absentIfNull(operation.output()).equals(first)) {
+        if (operation.isOk()
+                && !Keyword.absentIfNull(operation.output())
+                        .equals(state.values().first())) {
             return null;
         }
-        return state.isEmpty() ? state : Collections.unmodifiableList(new ArrayList<>(state.subList(1, state.size())));
+        ValueMap steps = state.steps();
+        if (drainOf(operation).isPresent()) {
+            Long step = (Long) ((List<?>) operation.input()).get(1);
+            if (step < (Long) steps.get(drainOf(operation).get(), step)) {
+                return null;
+            }
+            steps = steps.with(drainOf(operation).get(), step);
+        }
+        return new State(state.values().withoutFirst(), steps);
     }
 
     @Override
@@ -57,8 +73,8 @@ final class FifoQueue implements QueueLike<List<Object>> {
     }
 
     @Override
-    public long memoryBytes(List<Object> state) {
-        return 64 + 4L * state.size();
+    public long memoryBytes(State state) {
+        return 96 + 8L * state.values().size();
     }
 
     @Override
@@ -99,18 +115,27 @@ final class FifoQueue implements QueueLike<List<Object>> {
                         : Optional.empty();
             }
             case "dequeue" -> Optional.empty();
-            default -> Optional.of("a fifo-queue knows :enqueue and :dequeue, not :" + operation.function());
+            case "drain" ->
+                QueueDrains.isStep(operation)
+                        ? Optional.empty()
+                        : Optional.of("a drain is not atomic, and must first be divided by QueueDrains.split");
+            default -> Optional.of("a fifo-queue knows :enqueue, :dequeue and :drain, not :" + operation.function());
         };
     }
 
     @Override
     public String describe(Operation operation) {
+        if (operation.function().equals("drain") && QueueDrains.isStep(operation)) {
+            Object found = operation.output() == null ? "nil" : operation.output();
+            return "step " + ((List<?>) operation.input()).get(1) + " of a drain"
+                    + (operation.isOk() ? " → " + found : " (outcome unknown)");
+        }
         boolean foundNothing = isReadOnly(operation) && operation.output() == null;
         return QueueLike.super.describe(operation) + (foundNothing ? " → nil" : "");
     }
 
     @Override
-    public String describeState(List<Object> state) {
-        return state.isEmpty() ? "the queue is empty" : "the queue holds " + state;
+    public String describeState(State state) {
+        return state.values().size() == 0 ? "the queue is empty" : "the queue holds " + state.values();
     }
 }

@@ -9,8 +9,20 @@ import java.util.Optional;
 
 /** The built-in models. All are immutable and may be shared. */
 public final class Models {
-    private static final List<String> NAMES =
-            List.of("register", "cas-register", "kv", "multi-register", "mutex", "counter", "fifo-queue", "set");
+    private static final List<String> NAMES = List.of(
+            "register",
+            "cas-register",
+            "kv",
+            "multi-register",
+            "mutex",
+            "counter",
+            "fifo-queue",
+            "set",
+            "list-append",
+            "rw-register",
+            "bank",
+            "versioned-register",
+            "unique-ids");
 
     private Models() {}
 
@@ -56,7 +68,7 @@ public final class Models {
         return new Counter(false);
     }
 
-    /** A queue with {@code enqueue} and {@code dequeue}, initially empty. */
+    /** A queue with {@code enqueue} and {@code dequeue}, initially empty. See also {@link QueueDrains}. */
     public static Model<?> fifoQueue() {
         return new FifoQueue();
     }
@@ -71,12 +83,35 @@ public final class Models {
         return new SetModel(true);
     }
 
+    /** Lists that transactions read and append to, all initially empty: Jepsen's list-append workload. */
+    public static Model<?> listAppend() {
+        return new ListAppend();
+    }
+
+    /** Accounts with {@code transfer} and {@code read}, and any initial balances: Jepsen's bank workload. */
+    public static Model<?> bank() {
+        return new Bank(null);
+    }
+
+    /** A cas-register whose arguments and answers are pairs {@code [version value]}, as in Jepsen's test of etcd. */
+    public static Model<?> versionedRegister() {
+        return new VersionedRegister();
+    }
+
+    /** A source whose {@code generate} never returns an id twice. */
+    public static Model<?> uniqueIds() {
+        return new UniqueIds();
+    }
+
     /** The names that {@link #named} accepts. */
     public static List<String> names() {
         return NAMES;
     }
 
-    /** The standard model of this name, or empty. The registers of a multi-register start at 0. */
+    /**
+     * The standard model of this name, or empty. The registers of a multi-register start at 0, and those of an
+     * rw-register unset.
+     */
     public static Optional<Model<?>> named(String name) {
         return switch (name) {
             case "register" -> Optional.of(register());
@@ -87,6 +122,11 @@ public final class Models {
             case "counter" -> Optional.of(counter());
             case "fifo-queue" -> Optional.of(fifoQueue());
             case "set" -> Optional.of(set());
+            case "list-append" -> Optional.of(listAppend());
+            case "rw-register" -> Optional.of(multiRegister(null));
+            case "bank" -> Optional.of(bank());
+            case "versioned-register" -> Optional.of(versionedRegister());
+            case "unique-ids" -> Optional.of(uniqueIds());
             default -> Optional.empty();
         };
     }
@@ -115,14 +155,41 @@ public final class Models {
                         operations.stream().anyMatch(it -> it.function().equals("read"));
                 yield Optional.of(isRead ? set() : setValueByValue());
             }
-            case "multi-register" -> {
-                boolean startsUnset = operations.stream().anyMatch(MultiRegister::sawUnset);
-                boolean isOneByOne = operations.stream()
-                        .allMatch(it -> MultiRegister.onlyRegister(it).isPresent());
-                yield Optional.of(new MultiRegister(startsUnset ? null : 0L, isOneByOne));
-            }
+            case "multi-register" ->
+                Optional.of(registers(history, operations.stream().anyMatch(MultiRegister::sawUnset) ? null : 0L));
+            case "rw-register" -> Optional.of(registers(history, null));
             default -> named(name);
         };
+    }
+
+    /**
+     * Like {@link #named(String, History)}, with the initial value of each register, key or counter, or with the
+     * initial balances as a list of accounts and balances in turn.
+     *
+     * @throws IllegalArgumentException if the model has no initial value, or not one of this type
+     */
+    public static Model<?> named(String name, History history, Object initial) {
+        Model<?> model = switch (name) {
+            case "register", "cas-register" -> new Register(name.equals("cas-register"), initial);
+            case "multi-register", "rw-register" -> registers(history, initial);
+            case "kv" -> initial == null || initial instanceof String ? keyValue((String) initial) : null;
+            case "counter" -> initial instanceof Long count ? new Counter(answersRepeat(history), count) : null;
+            case "bank" -> Bank.balancesOf(initial) == null ? null : new Bank(Bank.balancesOf(initial));
+            default -> throw new IllegalArgumentException("a " + name + " has no initial value to choose");
+        };
+        if (model == null) {
+            String type =
+                    name.equals("kv") ? "string or nil" : name.equals("bank") ? "map of balances" : "whole number";
+            throw new IllegalArgumentException("the initial value of a " + name + " is a " + type + ", not " + initial);
+        }
+        return model;
+    }
+
+    private static Model<?> registers(History history, Object initial) {
+        return new MultiRegister(
+                initial,
+                history.operations().stream()
+                        .allMatch(it -> MultiRegister.onlyRegister(it).isPresent()));
     }
 
     private static boolean answersRepeat(History history) {

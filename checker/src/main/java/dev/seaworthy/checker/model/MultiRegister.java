@@ -1,14 +1,16 @@
 package dev.seaworthy.checker.model;
 
+import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
-import dev.seaworthy.checker.edn.Unordered;
+import dev.seaworthy.checker.anomaly.MicroOperation;
+import dev.seaworthy.checker.anomaly.VersionOrder;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Several registers with transactions. A {@code txn} is a list of {@code [:read register value]} and {@code [:write
@@ -19,13 +21,7 @@ import java.util.TreeMap;
  *
  * <p>All registers have the same initial value. The state holds only those with another value.
  */
-final class MultiRegister implements Model<TreeMap<Object, Object>> {
-    /** As strings in histories that were JSON. */
-    private static final List<Object> READS = List.of(new Keyword("read"), new Keyword("r"), "read", "r");
-
-    private static final List<Object> WRITES = List.of(new Keyword("write"), new Keyword("w"), "write", "w");
-    private static final int PARTS = 3;
-
+final class MultiRegister implements Model<ValueMap>, Analysis.Source {
     private final Object initial;
     private final boolean oneByOne;
 
@@ -47,8 +43,8 @@ final class MultiRegister implements Model<TreeMap<Object, Object>> {
     /** The only register that a transaction touches, or empty if it touches none or several. */
     static Optional<Object> onlyRegister(Operation operation) {
         Object register = null;
-        for (Object part : parts(operation)) {
-            Object touched = Keyword.absentIfNull(((List<?>) part).get(1));
+        for (Object part : MicroOperation.allOf(operation)) {
+            Object touched = MicroOperation.key(part);
             if (register != null && !register.equals(touched)) {
                 return Optional.empty();
             }
@@ -59,9 +55,8 @@ final class MultiRegister implements Model<TreeMap<Object, Object>> {
 
     /** Whether a transaction certainly read a register that was not set. */
     static boolean sawUnset(Operation operation) {
-        for (Object part : operation.isOk() ? parts(operation) : List.of()) {
-            List<?> action = (List<?>) part;
-            if (isRead(action.get(0)) && Keyword.absentIfNull(action.get(2)).equals(Keyword.ABSENT)) {
+        for (Object part : operation.isOk() ? MicroOperation.allOf(operation) : List.of()) {
+            if (!isWrite(part) && MicroOperation.value(part).equals(Keyword.ABSENT)) {
                 return true;
             }
         }
@@ -74,34 +69,28 @@ final class MultiRegister implements Model<TreeMap<Object, Object>> {
     }
 
     @Override
-    public TreeMap<Object, Object> initial() {
-        return new TreeMap<>(Unordered::compare);
+    public ValueMap initial() {
+        return ValueMap.EMPTY;
     }
 
     @Override
-    public TreeMap<Object, Object> step(TreeMap<Object, Object> state, Operation operation) {
-        TreeMap<Object, Object> next = state;
-        for (Object part : parts(operation)) {
-            List<?> action = (List<?>) part;
-            Object register = Keyword.absentIfNull(action.get(1));
-            Object value = Keyword.absentIfNull(action.get(2));
-            if (isWrite(action.get(0))) {
-                next = with(next, register, value);
-            } else if (!operation.isInfo() && !value.equals(next.getOrDefault(register, initial))) {
+    public ValueMap step(ValueMap state, Operation operation) {
+        ValueMap next = state;
+        for (Object part : MicroOperation.allOf(operation)) {
+            Object register = MicroOperation.key(part);
+            Object value = MicroOperation.value(part);
+            if (isWrite(part)) {
+                next = value.equals(initial) ? next.without(register) : next.with(register, value);
+            } else if (!operation.isInfo() && !value.equals(next.get(register, initial))) {
                 return null;
             }
         }
         return next;
     }
 
-    private TreeMap<Object, Object> with(TreeMap<Object, Object> state, Object register, Object value) {
-        TreeMap<Object, Object> next = new TreeMap<>(state);
-        if (value.equals(initial)) {
-            next.remove(register);
-        } else {
-            next.put(register, value);
-        }
-        return next;
+    @Override
+    public Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed) {
+        return VersionOrder.analyze(operations, failed, initial, readers -> new UnreadVersions(initial, readers));
     }
 
     @Override
@@ -110,28 +99,28 @@ final class MultiRegister implements Model<TreeMap<Object, Object>> {
     }
 
     @Override
-    public long memoryBytes(TreeMap<Object, Object> state) {
-        return 64 + 64L * state.size();
+    public long memoryBytes(ValueMap state) {
+        return 400;
     }
 
     @Override
     public boolean isReadOnly(Operation operation) {
-        return ((List<?>) operation.input()).stream().allMatch(part -> isRead(((List<?>) part).get(0)));
+        return TransactionSyntax.isReadOnly(operation);
     }
 
     @Override
     public Optional<Operation> fromNowhere(List<Operation> operations) {
         LinkedHashSet<Object> written = new LinkedHashSet<>();
         for (Operation operation : operations) {
-            for (Object part : parts(operation)) {
-                if (isWrite(((List<?>) part).get(0))) {
+            for (Object part : MicroOperation.allOf(operation)) {
+                if (isWrite(part)) {
                     written.add(content(part));
                 }
             }
         }
         for (Operation operation : operations) {
-            for (Object part : operation.isOk() ? parts(operation) : List.of()) {
-                boolean isInitial = initial.equals(Keyword.absentIfNull(((List<?>) part).get(2)));
+            for (Object part : operation.isOk() ? MicroOperation.allOf(operation) : List.of()) {
+                boolean isInitial = initial.equals(MicroOperation.value(part));
                 if (!isInitial && !written.contains(content(part))) {
                     return Optional.of(operation);
                 }
@@ -142,54 +131,16 @@ final class MultiRegister implements Model<TreeMap<Object, Object>> {
 
     /** The register and the value in a part of a transaction. */
     private static Object content(Object part) {
-        List<?> action = (List<?>) part;
-        return List.of(Keyword.absentIfNull(action.get(1)), Keyword.absentIfNull(action.get(2)));
+        return List.of(MicroOperation.key(part), MicroOperation.value(part));
+    }
+
+    private static boolean isWrite(Object part) {
+        return MicroOperation.of(part) == MicroOperation.WRITE;
     }
 
     @Override
     public Optional<String> objectionTo(Operation operation) {
-        if (!operation.function().equals("txn")) {
-            return Optional.of("a multi-register knows :txn, not :" + operation.function());
-        }
-        boolean answered = !operation.isOk() || isTransaction(operation.output());
-        if (!isTransaction(operation.input()) || !answered) {
-            return Optional.of("a txn is a list of [:read register value] and [:write register value], or :r and :w");
-        }
-        return operation.isOk() && !isRepeated((List<?>) operation.input(), (List<?>) operation.output())
-                ? Optional.of("a txn is answered with itself and the values read, not with " + operation.output())
-                : Optional.empty();
-    }
-
-    /** Whether the answer differs from the input only in the values read. */
-    private static boolean isRepeated(List<?> question, List<?> answer) {
-        boolean same = question.size() == answer.size();
-        for (int i = 0; i < question.size() && same; i++) {
-            List<?> asked = (List<?>) question.get(i);
-            List<?> answered = (List<?>) answer.get(i);
-            int compared = isWrite(asked.get(0)) ? PARTS : PARTS - 1;
-            same = asked.subList(0, compared).equals(answered.subList(0, compared));
-        }
-        return same;
-    }
-
-    private static boolean isTransaction(Object value) {
-        return value instanceof List<?> parts
-                && parts.stream()
-                        .allMatch(part -> part instanceof List<?> action
-                                && action.size() == PARTS
-                                && (isRead(action.get(0)) || isWrite(action.get(0))));
-    }
-
-    private static boolean isRead(Object function) {
-        return function != null && READS.contains(function);
-    }
-
-    private static boolean isWrite(Object function) {
-        return function != null && WRITES.contains(function);
-    }
-
-    /** The parts with the values read, as far as they are known: the answer repeats the input and fills them in. */
-    private static List<?> parts(Operation operation) {
-        return (List<?>) (operation.isOk() ? operation.output() : operation.input());
+        String form = "[:read register value] and [:write register value], or :r and :w";
+        return TransactionSyntax.objectionTo(operation, name(), MicroOperation.WRITE, form);
     }
 }

@@ -1,13 +1,16 @@
 package dev.seaworthy.checker.model;
 
+import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
+import dev.seaworthy.checker.anomaly.SetOrder;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A set of values, initially empty.
@@ -23,15 +26,15 @@ import java.util.Optional;
  *
  * <p>Each key is a separate set. If a history has no {@code read}, each value can be a partition.
  */
-record SetModel(boolean valueByValue) implements Model<ValueSet> {
+record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Source {
     @Override
     public String name() {
         return "set";
     }
 
     @Override
-    public ValueSet initial() {
-        return ValueSet.EMPTY;
+    public ValueMap initial() {
+        return ValueMap.EMPTY;
     }
 
     @Override
@@ -44,14 +47,14 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
     }
 
     @Override
-    public ValueSet step(ValueSet state, Operation operation) {
+    public ValueMap step(ValueMap state, Operation operation) {
         if (operation.function().equals("read")) {
             return operation.isInfo() || holdsExactly(state, seen(operation)) ? state : null;
         }
         Object value = Keyword.absentIfNull(operation.input());
         boolean present = state.contains(value);
         return switch (operation.function()) {
-            case "add" -> mayAnswer(operation, !present) ? state.with(value) : null;
+            case "add" -> mayAnswer(operation, !present) ? state.with(value, true) : null;
             case "remove" -> mayAnswer(operation, present) ? state.without(value) : null;
             case "contains" -> mayAnswer(operation, present) ? state : null;
             default -> throw new IllegalArgumentException("a set has no function " + operation.function());
@@ -62,16 +65,23 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
         return !(operation.output() instanceof Boolean answer) || answer == truth;
     }
 
-    private static boolean holdsExactly(ValueSet state, List<?> values) {
-        ValueSet seen = ValueSet.EMPTY;
+    private static boolean holdsExactly(ValueMap state, List<?> values) {
+        if (values.size() != state.size()) {
+            return false;
+        }
+        LinkedHashSet<Object> seen = new LinkedHashSet<>(2 * values.size());
         for (Object each : values) {
             Object value = Keyword.absentIfNull(each);
-            if (!state.contains(value)) {
+            if (!state.contains(value) || !seen.add(value)) {
                 return false;
             }
-            seen = seen.with(value);
         }
-        return seen.size() == state.size() && values.size() == state.size();
+        return true;
+    }
+
+    @Override
+    public Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed) {
+        return SetOrder.analyze(operations, failed);
     }
 
     @Override
@@ -80,7 +90,7 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
     }
 
     @Override
-    public long memoryBytes(ValueSet state) {
+    public long memoryBytes(ValueMap state) {
         return 400;
     }
 
@@ -141,7 +151,9 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
     }
 
     @Override
-    public String describeState(ValueSet state) {
-        return state.size() == 0 ? "the set is empty" : "the set holds " + state;
+    public String describeState(ValueMap state) {
+        return state.size() == 0
+                ? "the set is empty"
+                : "the set holds " + state.describe("values", (value, present) -> value.toString());
     }
 }

@@ -14,6 +14,10 @@
  *   <tr><td>{@code fifo-queue}</td><td>{@code enqueue}, {@code dequeue}</td><td>each key</td></tr>
  *   <tr><td>{@code set}</td><td>{@code add}, {@code remove}, {@code contains}, {@code read}</td>
  *       <td>each key, or each value</td></tr>
+ *   <tr><td>{@code list-append}</td><td>{@code txn}</td><td>each key</td></tr>
+ *   <tr><td>{@code bank}</td><td>{@code transfer}, {@code read}</td><td>each key</td></tr>
+ *   <tr><td>{@code versioned-register}</td><td>{@code read}, {@code write}, {@code cas}</td><td>each key</td></tr>
+ *   <tr><td>{@code unique-ids}</td><td>{@code generate}</td><td>each id</td></tr>
  * </table>
  *
  * <p>Values are null, numbers, strings, booleans, keywords and lists of these. In states, "nothing here" is

@@ -184,19 +184,23 @@ public final class JustInTimeSearch {
      * Places all possible read-only operations and advances past placed completions, until neither changes anything.
      */
     private void settle() {
+        int before;
         do {
+            before = state;
             for (int word = 0; word < frontier.open.length; word++) {
                 long bits = frontier.open[word] & ~frontier.placed[word];
                 while (bits != 0) {
                     int operation = frontier.at(Long.SIZE * word + Long.numberOfTrailingZeros(bits));
                     int kind = frontier.kind(operation);
-                    if (steps.isReadOnly(kind) && steps.step(state, kind) != TransitionFunction.IMPOSSIBLE) {
+                    int next = steps.isReadOnly(kind) ? steps.step(state, kind) : TransitionFunction.IMPOSSIBLE;
+                    if (next != TransitionFunction.IMPOSSIBLE) {
                         place(operation);
+                        state = next;
                     }
                     bits &= bits - 1;
                 }
             }
-        } while (frontier.advance());
+        } while (state != before || frontier.advance());
     }
 
     private void place(int operation) {

@@ -17,7 +17,7 @@ public interface TransitionFunction {
     /** The state after an operation of this kind in this state, or {@link #IMPOSSIBLE}. */
     int step(int state, int kind);
 
-    /** Whether operations of this kind never change a state. */
+    /** Whether operations of this kind never change a state, or for another reason never harm by coming early. */
     boolean isReadOnly(int kind);
 
     /** The approximate memory that the steps use at present, in bytes. */

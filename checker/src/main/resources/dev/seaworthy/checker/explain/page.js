@@ -1,7 +1,7 @@
 'use strict';
 (function () {
   const SVG = 'http://www.w3.org/2000/svg';
-  const ROW = 50, BAR = 18, TOP = 34, GUTTER = 104, TAIL = 90, GAP = 46, CONTEXT = 20, NEVER = 1e15, LETTER = 7.3;
+  const ROW = 50, BAR = 18, TOP = 62, GUTTER = 104, TAIL = 90, GAP = 46, CONTEXT = 20, NEVER = 1e15, LETTER = 7.3;
   // Characters that control the text around them would make it read as something else.
   const CONTROL = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
   const spelledOut = (c) => '\\u' + c.charCodeAt(0).toString(16).padStart(4, '0');
@@ -16,8 +16,8 @@
   const $ = id => document.getElementById(id);
   const chart = $('chart'), view = $('view'), space = $('space'), tip = $('tip');
   const narrow = ops.length > 2 * CONTEXT + culprits.size;
-  let mode = culprits.size === 0 ? 'all' : narrow ? 'near' : 'all';
-  let zoom = 1, chosen = attempts.length > 0 ? 0 : -1, active = null, layout = null, frame = 0;
+  let mode = culprits.size === 0 ? 'all' : data.cycle.length > 0 ? 'core' : narrow ? 'near' : 'all';
+  let zoom = 1, chosen = data.cycle.length > 0 ? attempts.length : attempts.length > 0 ? 0 : -1, active = null, layout = null, frame = 0;
 
   /* ---- selection and layout ---- */
 
@@ -61,7 +61,32 @@
     const boxes = list.map(op => ({ op, x1: x.get(op.inv), x2: op.comp === NEVER ? right : Math.max(x.get(op.comp), x.get(op.inv) + 5) }));
     const lanes = place(boxes);
     const boxOf = new Map(boxes.map(box => [box.op.index, box]));
-    return { list, boxes, boxOf, lanes, breaks, width: right + 12, height: TOP + lanes.length * ROW + 22, step };
+    const faults = placeFaults(moments, x, at, step), clock = placeClock(moments, x);
+    const height = TOP + lanes.length * ROW + (data.cycle.length > 0 ? 60 : 22);
+    return { list, boxes, boxOf, lanes, breaks, faults, clock, width: right + 12, height, step };
+  }
+
+  /* Faults between the same two moments share a marker. */
+  function placeFaults(moments, x, end, step) {
+    const markers = [];
+    let next = 0;
+    for (const [rank, words] of data.faults) {
+      while (next < moments.length && moments[next] < rank) next++;
+      const at = (next < moments.length ? x.get(moments[next]) : end) - Math.min(12, step / 2);
+      if (markers.length === 0 || markers[markers.length - 1].x !== at) markers.push({ x: at, texts: [] });
+      markers[markers.length - 1].texts.push(words);
+    }
+    return markers;
+  }
+
+  /* Moments are evenly spaced, so the recorded times are labels, not a scale. */
+  function placeClock(moments, x) {
+    const labels = [];
+    for (const moment of moments) {
+      const free = labels.length === 0 || x.get(moment) - labels[labels.length - 1].x > 110;
+      if (free && data.clock[moment]) labels.push({ x: x.get(moment), text: data.clock[moment] });
+    }
+    return labels;
   }
 
   /* One lane per process, those in the contradiction first; overlapping operations get more lanes below it. */
@@ -139,8 +164,10 @@
     sight.filter(box => !culprits.has(box.op.index)).forEach(box => moved.append(bar(box, left)));
     sight.filter(box => culprits.has(box.op.index)).forEach(box => moved.append(bar(box, left)));
     drawOrder(moved);
+    drawCycle(moved);
     drawPoints(moved, left, right);
     moved.append(element('rect', { class: 'gutter', x: left, y: top, width, height: TOP - 6 }));
+    drawTimeline(moved, left, right, top);
     if (endBox) drawEnd(moved, endBox, top);
     drawGutter(moved, left, top, height);
     view.append(moved);
@@ -190,6 +217,39 @@
     }
   }
 
+  /* An arrow for each dependency. Those that point backwards bend to the other side. */
+  function drawCycle(into) {
+    for (const step of data.cycle) {
+      const a = layout.boxOf.get(step.before), b = layout.boxOf.get(step.after);
+      if (!a || !b) continue;
+      const middle = box => box.x1 + Math.min(60, (box.x2 - box.x1) / 2), forward = a.op.at < b.op.at;
+      const x1 = middle(a) + (forward ? 6 : -6), x2 = middle(b) + (forward ? -6 : 6), bend = forward ? 26 : 52;
+      const y1 = a.y + BAR, y2 = b.y + BAR + 9;
+      const arrow = element('g', { class: 'dependency' });
+      arrow.append(element('title', {}, step.reason));
+      arrow.append(element('path', { class: 'cycle', d: `M${x1} ${y1}C${x1} ${y1 + bend} ${x2} ${y2 + bend} ${x2} ${y2}` }));
+      arrow.append(element('path', { class: 'cycle-head', d: `M${x2 - 5} ${y2}l5 -9 5 9z` }));
+      arrow.append(element('text', { class: 'dead', x: (x1 + x2) / 2, y: (y1 + y2) / 2 + 0.75 * bend + 4, 'text-anchor': 'middle' }, step.kind));
+      into.append(arrow);
+    }
+  }
+
+  function drawTimeline(into, left, right, top) {
+    for (const label of layout.clock) {
+      if (label.x > left && label.x < right) into.append(element('text', { class: 'clock', x: label.x, y: top + 14 }, label.text));
+    }
+    layout.faults.forEach((fault, i) => {
+      if (fault.x < left || fault.x > right) return;
+      const marker = element('g', { class: 'fault' }), last = fault.texts[fault.texts.length - 1];
+      const room = i + 1 < layout.faults.length ? layout.faults[i + 1].x - fault.x - 8 : 400;
+      const text = (fault.texts.length > 1 ? `${fault.texts.length} faults, last ` : '') + last;
+      marker.append(element('title', {}, fault.texts.slice(-20).join('\n')));
+      marker.append(element('path', { d: `M${fault.x} ${top + 20}V${layout.height - 22}` }));
+      marker.append(element('text', { x: fault.x + 4, y: top + 31 }, clipped(text, Math.max(1, Math.floor(room / LETTER)))));
+      into.append(marker);
+    });
+  }
+
   function drawPoints(into, left, right) {
     const all = points(), attempt = attempts[chosen];
     if (all.length > 1) {
@@ -235,7 +295,12 @@
 
   function clipped(text, length) { return text.length > length ? text.slice(0, length - 1) + '…' : text; }
 
-  function times(op) { return op.comp === NEVER ? `invoked at ${op.from}, never completed` : `from ${op.from} to ${op.to}`; }
+  function moment(position, rank) { return data.clock[rank] ? `${position} (${data.clock[rank]})` : position; }
+
+  function times(op) {
+    const from = moment(op.from, op.inv);
+    return op.comp === NEVER ? `invoked at ${from}, never completed` : `from ${from} to ${moment(op.to, op.comp)}`;
+  }
 
   function roleOf(op) {
     if (op.index === data.last && !culprits.has(op.index)) return ', completes where every order fails';

@@ -11,6 +11,7 @@ import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.model.Models;
+import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -182,7 +183,7 @@ class ExplainerTest {
 
     @Test
     void aModelThatIsNotAboutValuesIsExplainedToo() {
-        Model<?> model = Models.multiRegister(0L);
+        Model<?> model = likeAUsers(Models.multiRegister(0L));
         builder.ok(
                 builder.invoke(0, "txn", transaction("write", 1L, "write", 1L)), transaction("write", 1L, "write", 1L));
         for (int i = 0; i < 20; i++) {
@@ -204,7 +205,7 @@ class ExplainerTest {
         invoke(0, "add", 2L);
         read(1, 3);
         read(1, 1);
-        Explanation explanation = explain(Models.counter(), Budget.GENEROUS);
+        Explanation explanation = explain(likeAUsers(Models.counter()), Budget.GENEROUS);
         assertEquals(List.of(3), indexes(explanation));
         assertEquals(
                 "#3 read → 1 by process 1 does not fit into any order: when it would have to take"
@@ -326,8 +327,17 @@ class ExplainerTest {
                         + "\"optional\":false}],\"order\":[[1,2]],\"related\":[0],"
                         + "\"attempts\":[{\"start\":\"the value is 1\",\"steps\":[{\"index\":1,"
                         + "\"state\":\"the value is 2\"}],\"stuck\":2,\"blocked\":[2]}],"
+                        + "\"anomaly\":null,\"cycle\":[],\"failingPartitions\":1,\"earliest\":true,"
                         + "\"minimal\":true,\"stoppedEarly\":null,\"cost\":" + explanation.cost() + "}",
                 explanation.toJson());
+    }
+
+    /** The model without an algorithm of its own. */
+    private static Model<?> likeAUsers(Model<?> model) {
+        return (Model<?>) Proxy.newProxyInstance(
+                Model.class.getClassLoader(),
+                new Class<?>[] {Model.class},
+                (proxy, method, arguments) -> method.invoke(model, arguments));
     }
 
     private static List<Object> transaction(String first, Object one, String second, Object other) {

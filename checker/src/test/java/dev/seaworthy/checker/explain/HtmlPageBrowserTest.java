@@ -48,6 +48,19 @@ class HtmlPageBrowserTest {
     }
 
     @Test
+    void pictureHasTheCycleTheFaultsAndTheRecordedTimes() throws Exception {
+        try (Browser browser = open("cycle", Pages.ofCycle(), false)) {
+            assertEquals("2", browser.evaluate("document.querySelectorAll('#view .dependency').length"));
+            assertEquals(
+                    ":start-partition <b>n1 at 2.000 s",
+                    browser.evaluate("document.querySelector('#view .fault text').textContent"));
+            assertEquals("1.000 s", browser.evaluate("document.querySelector('#view .clock').textContent"));
+            assertEquals(List.of(), browser.complaints());
+            keep(browser, "cycle");
+        }
+    }
+
+    @Test
     void pageIsReadableInDarkMode() throws Exception {
         try (Browser browser = open("dark", Pages.of(Pages.staleRead()), true)) {
             assertEquals("rgb(20, 24, 29)", browser.evaluate("getComputedStyle(document.body).backgroundColor"));

@@ -9,6 +9,7 @@ import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.edn.Timeline;
 import dev.seaworthy.checker.model.Models;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -111,7 +112,8 @@ class HtmlPageTest {
         Explanation other = Pages.explain(Pages.staleRead(), Models.keyValue());
         assertThrows(
                 IllegalArgumentException.class,
-                () -> HtmlPage.of("x", history, Models.keyValue(), result, Optional.of(other), List.of()));
+                () -> HtmlPage.of(
+                        history, Models.keyValue(), result, Optional.of(other), Pages.context(new Timeline())));
     }
 
     private static int count(String text, String part) {

@@ -1,11 +1,17 @@
 package dev.seaworthy.checker.explain;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
+import dev.seaworthy.checker.edn.EdnHistoryReader;
+import dev.seaworthy.checker.edn.Timeline;
 import dev.seaworthy.checker.model.Models;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +31,27 @@ final class Pages {
         CheckResult result = new Checker().check(history, model, Budget.GENEROUS);
         Optional<Explanation> explanation =
                 result.conflict().map(conflict -> new Explainer().explain(history, model, result, Budget.GENEROUS));
-        return HtmlPage.of("history.edn", history, model, result, explanation, List.of());
+        return HtmlPage.of(history, model, result, explanation, context(new Timeline()));
+    }
+
+    static HtmlPage.Context context(Timeline timeline) {
+        return new HtmlPage.Context("history.edn", List.of(), timeline, false);
+    }
+
+    /** A stale read of a list after a fault, with recorded times. */
+    static String ofCycle() throws IOException {
+        String text = """
+                {:process 0, :type :invoke, :f :txn, :value [[:append 1 5]], :time 1000000000}
+                {:process 0, :type :ok, :f :txn, :value [[:append 1 5]], :time 1250000000}
+                {:process :nemesis, :type :info, :f :start-partition, :value "<b>n1", :time 2000000000}
+                {:process 1, :type :invoke, :f :txn, :value [[:r 1 nil]], :time 3000000000}
+                {:process 1, :type :ok, :f :txn, :value [[:r 1 []]], :time 3500000000}
+                """;
+        Timeline timeline = new Timeline();
+        History history = EdnHistoryReader.read("cycle", new ByteArrayInputStream(text.getBytes(UTF_8)), timeline);
+        CheckResult result = new Checker().check(history, Models.listAppend(), Budget.GENEROUS);
+        Explanation explanation = new Explainer().explain(history, Models.listAppend(), result, Budget.GENEROUS);
+        return HtmlPage.of(history, Models.listAppend(), result, Optional.of(explanation), context(timeline));
     }
 
     /** Seven operations; operation 5 reads a value that operation 3 had overwritten. */

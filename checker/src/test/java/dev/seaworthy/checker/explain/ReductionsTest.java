@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
+import dev.seaworthy.checker.Conflict;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
@@ -162,9 +163,11 @@ class ReductionsTest {
             return;
         }
         Operation suspect = operations.get((int) Math.floorMod(seed, (long) operations.size()));
-        ShortestPrefix<Object> prefix =
-                new ShortestPrefix<>(new PartialCheck<>(model, Budget.GENEROUS, () -> false), operations);
-        prefix.find(List.of(suspect));
+        ShortestPrefix<Object> prefix = new ShortestPrefix<>(
+                new PartialCheck<>(model, Budget.GENEROUS, () -> false),
+                operations,
+                new Conflict("", List.of(suspect), "a guess"));
+        prefix.find();
         assertTrue(prefix.isShortest());
         for (Operation operation : operations) {
             boolean fails = operation.isOk() && isBad(until(operations, operation.completion()), model);

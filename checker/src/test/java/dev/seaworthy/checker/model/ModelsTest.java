@@ -150,7 +150,9 @@ class ModelsTest {
     @Test
     void everyNameHasItsModel() {
         for (String name : Models.names()) {
-            assertEquals(name, Models.named(name).orElseThrow().name());
+            assertEquals(
+                    name.equals("rw-register") ? "multi-register" : name,
+                    Models.named(name).orElseThrow().name());
         }
         assertEquals(Optional.empty(), Models.named("queue"));
     }

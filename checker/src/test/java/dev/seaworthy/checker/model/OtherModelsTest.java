@@ -157,22 +157,24 @@ class OtherModelsTest {
     @Test
     void queueIsFirstInFirstOut() {
         FifoQueue queue = new FifoQueue();
-        List<Object> two = queue.step(queue.step(queue.initial(), ok("enqueue", 1L, null)), ok("enqueue", 2L, null));
-        assertEquals(List.of(1L, 2L), two);
-        assertEquals(List.of(2L), queue.step(two, ok("dequeue", null, 1L)));
+        FifoQueue.State empty = queue.initial();
+        FifoQueue.State second = queue.step(empty, ok("enqueue", 2L, null));
+        FifoQueue.State two = queue.step(queue.step(empty, ok("enqueue", 1L, null)), ok("enqueue", 2L, null));
+        assertEquals("the queue holds [1, 2]", queue.describeState(two));
+        assertEquals(second, queue.step(two, ok("dequeue", null, 1L)));
         assertNull(queue.step(two, ok("dequeue", null, 2L)));
         assertNull(queue.step(two, ok("dequeue", null, null)));
-        assertEquals(List.of(), queue.step(List.of(), ok("dequeue", null, Keyword.ABSENT)));
-        assertNull(queue.step(List.of(), ok("dequeue", null, 1L)));
-        assertEquals(List.of(2L), queue.step(two, info("dequeue", null)));
-        assertEquals(List.of(), queue.step(List.of(), info("dequeue", null)));
+        assertEquals(empty, queue.step(empty, ok("dequeue", null, Keyword.ABSENT)));
+        assertNull(queue.step(empty, ok("dequeue", null, 1L)));
+        assertEquals(second, queue.step(two, info("dequeue", null)));
+        assertEquals(empty, queue.step(empty, info("dequeue", null)));
         assertTrue(queue.objectionTo(ok("enqueue", null, null)).isPresent());
     }
 
     @Test
     void setReportsItsElements() {
         SetModel set = new SetModel(false);
-        ValueSet one = set.step(set.initial(), ok("add", 1L, true));
+        ValueMap one = set.step(set.initial(), ok("add", 1L, true));
         assertTrue(one.contains(1L));
         assertNull(set.step(one, ok("add", 1L, true)));
         assertEquals(one, set.step(one, ok("add", 1L, false)));
@@ -234,27 +236,27 @@ class OtherModelsTest {
     }
 
     @Test
-    void valueSetsAreEqualExactlyIfTheyHoldTheSame() {
+    void valueMapsAreEqualExactlyIfTheyHoldTheSame() {
         SplittableRandom random = new SplittableRandom(5);
         for (int round = 0; round < 300; round++) {
-            ValueSet one = ValueSet.EMPTY;
+            ValueMap one = ValueMap.EMPTY;
             TreeSet<Integer> expected = new TreeSet<>();
             int range = 1 + random.nextInt(60);
             for (int step = 0; step < 80; step++) {
                 int number = random.nextInt(range);
                 boolean adds = random.nextInt(3) > 0;
-                one = adds ? one.with(value(number)) : one.without(value(number));
+                one = adds ? one.with(value(number), step).with(value(number), true) : one.without(value(number));
                 boolean changed = adds ? expected.add(number) : expected.remove(number);
                 assertEquals(expected.size(), one.size(), () -> "after a change: " + changed);
             }
-            ValueSet other = ValueSet.EMPTY;
+            ValueMap other = ValueMap.EMPTY;
             for (int number : expected.descendingSet()) {
-                other = other.with(value(number));
+                other = other.with(value(number), true);
             }
             assertEquals(one, other);
             assertEquals(one.hashCode(), other.hashCode());
             assertSame(one, one.without(value(1_000)));
-            assertNotEquals(one, one.with(value(1_000)));
+            assertNotEquals(one, one.with(value(1_000), true));
             for (int number = 0; number < range; number++) {
                 assertEquals(expected.contains(number), one.contains(value(number)));
             }

@@ -52,9 +52,22 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--model",
             paramLabel = "MODEL",
-            description = "register, cas-register, kv, multi-register, mutex, counter, fifo-queue or set; "
+            description = "register, cas-register, versioned-register, kv, multi-register, rw-register, list-append, "
+                    + "mutex, counter, bank, fifo-queue, set, unique-ids, or the full name of your own Model class; "
                     + "default: derived from the operations.")
     private String modelName;
+
+    @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
+            description = "The initial value of each register, key or counter, or the balances of a bank, in EDN.")
+    private String initial;
+
+    @Option(
+            names = "--serializable",
+            description = "Disregard real time: check transactions for serializability instead of strict "
+                    + "serializability.")
+    private boolean serializable;
 
     @Option(
             names = "--checker",
@@ -90,7 +103,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--classpath",
             paramLabel = "PATH",
-            description = "Where to find Clojure and Knossos, if not on SEAWORTHY_CLASSPATH.")
+            description = "Where to find your model, or Clojure and Knossos, if not on SEAWORTHY_CLASSPATH.")
     private String classPath = "";
 
     @Option(
@@ -110,13 +123,14 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         refuseBadOptions();
+        HistoryCheck check = asked();
         List<CheckReport> reports = new ArrayList<>();
         boolean unreadable = false;
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         for (Path file : files) {
             try {
-                CheckReport report = asked().of(file, this::printVerdict);
+                CheckReport report = check.of(file, this::printVerdict);
                 reports.add(report);
                 if (html != null) {
                     CheckPage.write(html, report);
@@ -152,22 +166,28 @@ public final class CheckCommand implements Callable<Integer> {
                         .equals(files.get(0).toAbsolutePath().normalize())) {
             throw new ParameterException(spec.commandLine(), "--html would overwrite the history: " + html);
         }
-        refuseUnknown("model", modelName, Models.names());
-        refuseUnknown("checker", checkerName, CheckerChoice.names());
-    }
-
-    private void refuseUnknown(String what, String name, List<String> names) {
-        if (name != null && !names.contains(name)) {
+        if (initial != null && isOwnModel()) {
+            throw new ParameterException(spec.commandLine(), "--initial is for built-in models, not for " + modelName);
+        }
+        if (!CheckerChoice.names().contains(checkerName)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "there is no " + what + " '" + name + "'; there are " + String.join(", ", names));
+                    "there is no checker '" + checkerName + "'; there are " + String.join(", ", CheckerChoice.names()));
         }
+    }
+
+    private boolean isOwnModel() {
+        return modelName != null && !Models.names().contains(modelName);
     }
 
     private HistoryCheck asked() {
         return new HistoryCheck(
                 commandContext,
-                Optional.ofNullable(modelName),
+                new ModelChoice(
+                        Optional.ofNullable(modelName),
+                        isOwnModel() ? Optional.of(ModelLoader.load(modelName, classPath)) : Optional.empty(),
+                        Optional.ofNullable(initial)),
+                serializable,
                 checkerName,
                 budget != null ? budget : Budget.GENEROUS.visitedMax(),
                 memory != null ? OptionalLong.of(memory) : OptionalLong.empty(),

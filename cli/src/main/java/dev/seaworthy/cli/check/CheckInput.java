@@ -4,9 +4,12 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.HistoryFormatException;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.Outcome;
 import dev.seaworthy.checker.edn.EdnHistoryReader;
 import dev.seaworthy.checker.edn.IndependentKeys;
+import dev.seaworthy.checker.edn.Timeline;
 import dev.seaworthy.checker.model.Models;
+import dev.seaworthy.checker.model.QueueDrains;
 import dev.seaworthy.cli.common.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A history to be judged.
@@ -21,25 +25,32 @@ import java.util.Optional;
  * @param file where it came from
  * @param history its operations, all in the language of the model
  * @param model what judges them
+ * @param timeline the file's recorded times and faults
  */
-record CheckInput(Path file, History history, Model<?> model) {
+record CheckInput(Path file, History history, Model<?> model, Timeline timeline) {
     /**
      * Reads a file.
      *
-     * @param modelName the model, or empty to infer it from the operations
      * @param deadline until when
      * @throws BadInputException if it cannot be read, is not a history, or not of this model
      * @throws Deadline.ExceededException if the time was over before all was read
      */
-    public static CheckInput read(Path file, Optional<String> modelName, Deadline deadline)
-            throws Deadline.ExceededException {
+    public static CheckInput read(Path file, ModelChoice choice, Deadline deadline) throws Deadline.ExceededException {
         try {
-            History read = read(file, deadline);
-            Optional<History> keyed = withKeys(file, read);
-            History history = keyed.orElse(read);
-            String name = modelName.isPresent() ? modelName.get() : ModelDetector.of(history);
-            requireLanguageOf(Models.named(name).orElseThrow(), file, history, keyed.isEmpty());
-            return new CheckInput(file, history, Models.named(name, history).orElseThrow());
+            Timeline timeline = new Timeline();
+            History read = read(file, deadline, timeline);
+            History keyed = ModelDetector.isVersioned(read)
+                    ? read
+                    : inFile(file, () -> IndependentKeys.of(read).orElse(read));
+            if (choice.own().isPresent()) {
+                requireLanguageOf(choice.own().get(), file, keyed, "");
+                return new CheckInput(file, keyed, choice.own().get(), timeline);
+            }
+            String name = inFile(file, () -> choice.nameFor(keyed));
+            History history = name.equals("fifo-queue") ? inFile(file, () -> QueueDrains.split(keyed)) : keyed;
+            String advice = choice.name().isPresent() ? "" : "; --model selects another model, or a class of your own";
+            requireLanguageOf(Models.named(name).orElseThrow(), file, history, advice);
+            return new CheckInput(file, history, choice.variant(name, history), timeline);
         } catch (HistoryFormatException malformed) {
             throw new BadInputException(malformed.getMessage(), malformed);
         } catch (Deadline.ExceededException over) {
@@ -52,39 +63,46 @@ record CheckInput(Path file, History history, Model<?> model) {
         }
     }
 
-    private static History read(Path file, Deadline deadline) throws IOException {
+    private static History read(Path file, Deadline deadline, Timeline timeline) throws IOException {
         try (InputStream in = deadline.limitStream(Files.newInputStream(file))) {
-            return EdnHistoryReader.read(file.toString(), in);
+            return EdnHistoryReader.read(file.toString(), in, timeline);
+        } catch (HistoryFormatException malformed) {
+            throw new BadInputException(malformed.getMessage() + ForeignFormats.adviceOn(file), malformed);
         }
     }
 
-    private static Optional<History> withKeys(Path file, History history) {
+    /** Adds the file's name to the message of a step that rejects the history. */
+    private static <T> T inFile(Path file, Supplier<T> step) {
         try {
-            return IndependentKeys.of(history);
-        } catch (IllegalArgumentException ambiguous) {
-            throw new BadInputException(file + ": " + ambiguous.getMessage(), ambiguous);
+            return step.get();
+        } catch (IllegalArgumentException unfit) {
+            throw new BadInputException(file + ": " + unfit.getMessage(), unfit);
         }
     }
 
-    private static void requireLanguageOf(Model<?> model, Path file, History history, boolean asRead)
+    private static void requireLanguageOf(Model<?> model, Path file, History history, String advice)
             throws IOException {
         for (Operation operation : history.operations()) {
             Optional<String> objection = model.objectionTo(operation);
             if (objection.isPresent()) {
+                boolean isInput = !operation.isOk()
+                        || model.objectionTo(operation.withEnd(null, Operation.NEVER, Outcome.INFO))
+                                .isPresent();
                 if (Files.isRegularFile(file)) {
                     // Read again, to find the line and column of the operation.
-                    EdnHistoryReader.read(file, asRead ? model : new Rejection(operation, objection.get()));
+                    EdnHistoryReader.read(file, new Rejection(operation, isInput, objection.get() + advice));
                 }
-                throw new BadInputException(file + ": operation " + operation.index() + ": " + objection.get());
+                throw new BadInputException(
+                        file + ": operation " + operation.index() + ": " + objection.get() + advice);
             }
         }
     }
 
-    /** Rejects one operation by its index, which is the same with and without independent keys. */
-    private record Rejection(Operation rejected, String reason) implements Model<Boolean> {
+    /** Rejects the invocation or the answer of one operation by its time, which no conversion changes. */
+    private record Rejection(Operation rejected, boolean isInput, String reason) implements Model<Boolean> {
         @Override
         public Optional<String> objectionTo(Operation operation) {
-            boolean isRejected = operation.index() == rejected.index() && operation.isOk() == rejected.isOk();
+            boolean isRejected = operation.invocation() == rejected.invocation() && (isInput || operation.isOk());
             return isRejected ? Optional.of(reason) : Optional.empty();
         }
 

@@ -24,13 +24,13 @@ public final class CheckPage {
             throw new BadInputException("did not write " + page + ": time or memory ran out first");
         }
         CheckInput input = report.input().get();
-        String text = HtmlPage.of(
+        HtmlPage.Context context = new HtmlPage.Context(
                 input.file().getFileName().toString(),
-                input.history(),
-                input.model(),
-                result,
-                report.story().explanation(),
-                report.story().remarks());
+                report.story().remarks(),
+                input.timeline(),
+                report.isSerializability());
+        String text = HtmlPage.of(
+                input.history(), input.model(), result, report.story().explanation(), context);
         try {
             Files.writeString(page, text);
         } catch (NoSuchFileException missing) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * How histories are judged from their files. Stateless.
  *
  * @param commandContext whose clock and cores are used
- * @param model the model's name; empty to infer it from the operations
+ * @param isSerializability whether real time is disregarded
  * @param checker one of {@link CheckerChoice#names()}
  * @param visitedMax how many configurations a search may enter
  * @param memoryBytes how much memory deciding may take beside the history; empty: half of what that leaves of the heap
@@ -29,7 +29,8 @@ import java.util.function.Consumer;
  */
 public record HistoryCheck(
         CommandContext commandContext,
-        Optional<String> model,
+        ModelChoice model,
+        boolean isSerializability,
         String checker,
         long visitedMax,
         OptionalLong memoryBytes,
@@ -37,11 +38,12 @@ public record HistoryCheck(
         String classPath) {
     private static final Duration KNOSSOS_TIME = Duration.ofMinutes(2);
 
-    /** That of a key-value store, with nothing asked for but a limit in time. */
-    public static HistoryCheck withDefaults(CommandContext commandContext, Duration limit) {
+    /** That of a built-in model, with nothing asked for but a limit in time. */
+    public static HistoryCheck withDefaults(CommandContext commandContext, String model, Duration limit) {
         return new HistoryCheck(
                 commandContext,
-                Optional.of("kv"),
+                ModelChoice.named(model),
+                false,
                 CheckerChoice.AUTO,
                 Budget.GENEROUS.visitedMax(),
                 OptionalLong.empty(),
@@ -64,11 +66,14 @@ public record HistoryCheck(
             long start = commandContext.nanoTime().getAsLong();
             LinearizabilityChecker chosen = CheckerChoice.named(checker, workers, deadline, knossos(deadline));
             CheckResult result = chosen.check(input.history(), input.model(), budget(memory));
+            if (isSerializability && !result.isLinearizable()) {
+                result = chosen.check(input.history().withoutRealTime(), input.model(), budget(memory));
+            }
             long millis =
                     TimeUnit.NANOSECONDS.toMillis(commandContext.nanoTime().getAsLong() - start);
-            CheckReport verdict = CheckReport.of(input, result, millis);
+            CheckReport verdict = CheckReport.of(input, result, isSerializability, millis);
             found.accept(verdict);
-            return verdict.withStory(VerdictExplanation.of(input, result, memory, deadline));
+            return verdict.withStory(VerdictExplanation.of(verdict, memory, deadline));
         } catch (Deadline.ExceededException over) {
             none = CheckReport.tooMuch(file, over.getMessage());
         } catch (OutOfMemoryError tooLarge) {
@@ -76,6 +81,13 @@ public record HistoryCheck(
                     file,
                     "the heap of " + Heap.maxMegabytes()
                             + " MB is too small for this history; SEAWORTHY_JAVA_OPTS=-Xmx8g provides more");
+        } catch (BadInputException bad) {
+            throw bad;
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
+            if (model.own().isEmpty()) {
+                throw thrown;
+            }
+            throw ModelLoader.failureOf(model.own().get(), thrown);
         }
         found.accept(none);
         return none;

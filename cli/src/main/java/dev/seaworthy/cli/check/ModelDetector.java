@@ -2,20 +2,20 @@ package dev.seaworthy.cli.check;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
-import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.checker.anomaly.MicroOperation;
 import java.util.List;
 
 /** Sees from the operations of a history which model they are of. */
 final class ModelDetector {
     private static final String UNSURE =
-            "a history with :add but without :read can be that of a set or of a counter; choose " + "one with --model";
+            "a history with :add but without :read can be that of a set or of a counter; choose one with --model";
 
     private ModelDetector() {}
 
     /**
      * The name of the model; {@code cas-register} for operations of no model in particular.
      *
-     * @throws BadInputException if several models fit, and the history does not determine which
+     * @throws IllegalArgumentException if several models fit, and the history does not determine which
      */
     static String of(History history) {
         boolean adds = false;
@@ -24,10 +24,14 @@ final class ModelDetector {
                 case "get", "put", "append", "delete":
                     return "kv";
                 case "txn":
-                    return "multi-register";
+                    return transactions(history);
+                case "transfer":
+                    return "bank";
+                case "generate":
+                    return "unique-ids";
                 case "acquire", "release":
                     return "mutex";
-                case "enqueue", "dequeue":
+                case "enqueue", "dequeue", "drain":
                     return "fifo-queue";
                 case "contains", "remove":
                     return "set";
@@ -38,7 +42,28 @@ final class ModelDetector {
                     break;
             }
         }
-        return adds ? setOrCounter(history) : "cas-register";
+        if (adds) {
+            return setOrCounter(history);
+        }
+        boolean readsParts = history.operations().stream()
+                .anyMatch(it -> it.function().equals("read") && hasPart(it.input(), MicroOperation.READ));
+        return readsParts ? transactions(history) : isVersioned(history) ? "versioned-register" : "cas-register";
+    }
+
+    private static String transactions(History history) {
+        boolean appends = history.operations().stream().anyMatch(it -> hasPart(it.input(), MicroOperation.APPEND));
+        return appends ? "list-append" : "multi-register";
+    }
+
+    private static boolean hasPart(Object input, MicroOperation kind) {
+        return input instanceof List<?> parts && parts.stream().anyMatch(part -> MicroOperation.of(part) == kind);
+    }
+
+    /** Whether all arguments are pairs without a version, of which that of a read has no value either. */
+    static boolean isVersioned(History history) {
+        return history.operations().stream().anyMatch(it -> it.function().equals("read"))
+                && history.operations().stream()
+                        .allMatch(it -> it.input() instanceof List<?> pair && pair.size() == 2 && pair.get(0) == null);
     }
 
     private static String setOrCounter(History history) {
@@ -59,8 +84,11 @@ final class ModelDetector {
                 return "counter";
             }
         }
-        if (!isRead) {
-            throw new BadInputException(UNSURE);
+        // The workloads of sets add each value once.
+        boolean repeats =
+                history.operations().stream().map(Operation::input).distinct().count() < history.size();
+        if (!isRead && !(addsOnlyNumbers && repeats)) {
+            throw new IllegalArgumentException(UNSURE);
         }
         return addsOnlyNumbers ? "counter" : "set";
     }

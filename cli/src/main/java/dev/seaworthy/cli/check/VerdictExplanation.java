@@ -2,6 +2,7 @@ package dev.seaworthy.cli.check;
 
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
+import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.consistency.ConsistencyChecker;
 import dev.seaworthy.checker.explain.Explainer;
@@ -36,18 +37,26 @@ public record VerdictExplanation(Optional<Explanation> explanation, List<String>
      * @param memoryMaxBytes how much memory that may take; roughly
      * @param isOver whether the time is over
      */
-    static VerdictExplanation of(CheckInput input, CheckResult result, long memoryMaxBytes, BooleanSupplier isOver) {
+    static VerdictExplanation of(CheckReport verdict, long memoryMaxBytes, BooleanSupplier isOver) {
+        CheckInput input = verdict.input().orElseThrow();
+        CheckResult result = verdict.result();
         if (result.verdict() != Verdict.NOT_LINEARIZABLE) {
             return NONE;
         }
         Budget budget = EXPLANATION.withMemoryMaxBytes(memoryMaxBytes);
         Explanation explanation;
         try {
-            explanation = new Explainer(isOver).explain(input.history(), input.model(), result, budget);
+            History checked = verdict.isSerializability() ? input.history().withoutRealTime() : input.history();
+            explanation = new Explainer(isOver).explain(checked, input.model(), result, budget);
         } catch (OutOfMemoryError tooLarge) {
             return new VerdictExplanation(Optional.empty(), List.of(TOO_LARGE));
         }
-        return new VerdictExplanation(Optional.of(explanation), remarks(input, memoryMaxBytes, isOver));
+        if (verdict.isSerializability()) {
+            return new VerdictExplanation(Optional.of(explanation.forSerializability(input.history())), List.of());
+        }
+        // A search for a weaker guarantee would not get far in a history that needed the dependencies.
+        List<String> remarks = explanation.anomaly().isPresent() ? List.of() : remarks(input, memoryMaxBytes, isOver);
+        return new VerdictExplanation(Optional.of(explanation), remarks);
     }
 
     /** What the history keeps all the same, as far as that is found out. */

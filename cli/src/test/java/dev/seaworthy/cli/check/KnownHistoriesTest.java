@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.LinearizabilityChecker;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.Workers;
 import dev.seaworthy.checker.knossos.KnossosAlgorithm;
 import dev.seaworthy.checker.knossos.KnossosSettings;
+import dev.seaworthy.cli.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Recorded histories of real systems as the command takes them: form and model seen from the content, and every checker
@@ -46,8 +50,31 @@ class KnownHistoriesTest {
         });
     }
 
+    /** The files are from the tests of elle-cli, whose checkers accept the garbage read of the registers. */
+    @ParameterizedTest
+    @CsvSource({
+        "paper-example, G2-item",
+        "list-append-gh-30, G2-item",
+        "rw-register, garbage read",
+        "counter, ",
+        "set, ",
+        "bank, "
+    })
+    void workloadsOfJepsenGetTheirVerdicts(String name, String anomaly) {
+        String folder = System.getProperty("seaworthy.workloads");
+        Assumptions.assumeTrue(folder != null, "skipped: -Dseaworthy.workloads names no folder of Jepsen's workloads");
+        JsonNode result = Shell.run(
+                        "check", "--json", Path.of(folder, name + ".edn").toString())
+                .expect(anomaly == null ? 0 : 1)
+                .json();
+        assertEquals(anomaly, result.at("/explanation/anomaly").textValue());
+    }
+
     private static void judge(Path file, String model, Verdict verdict) throws IOException {
-        CheckInput input = CheckInput.read(file, Optional.empty(), Deadline.in(Optional.empty(), System::nanoTime));
+        CheckInput input = CheckInput.read(
+                file,
+                new ModelChoice(Optional.empty(), Optional.empty(), Optional.empty()),
+                Deadline.in(Optional.empty(), System::nanoTime));
         assertEquals(model, input.model().name());
         for (String name : ALWAYS_APPLY) {
             assertEquals(verdict, verdictOf(name, input), name);

@@ -41,6 +41,6 @@ record HistoryConflict(String sentence, List<Integer> operations) {
                 .forEach(culprit -> operations.add(numbers[culprit.operation().index()]));
         // A timer is in the history, but is no client's operation.
         operations.removeIf(number -> number < 0);
-        return Optional.of(new HistoryConflict(explanation.rule().title() + ". " + explanation.sentence(), operations));
+        return Optional.of(new HistoryConflict(explanation.title() + ". " + explanation.sentence(), operations));
     }
 }

@@ -1,0 +1,40 @@
+package dev.seaworthy.checker;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/** What a model has found out about one partition without a search. Not part of the supported API. */
+public sealed interface Analysis {
+    /** A model with an algorithm of its own. */
+    interface Source {
+        /**
+         * @param operations those of one partition that may have taken effect, in order of invocation
+         * @param failed computes the others of that partition that could have changed it
+         */
+        Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed);
+    }
+
+    /** The model of a {@link Reduced} problem that knows which operations never harm by coming early. */
+    interface Eager {
+        /** Whether the search may place this completed operation as soon as its step is possible. */
+        boolean isEager(Operation operation);
+    }
+
+    /** The algorithm does not apply to these operations. */
+    record Skipped(String reason) implements Analysis {}
+
+    /** No order exists. */
+    record Refuted(Anomaly anomaly) implements Analysis {}
+
+    /** An order, which the checker still verifies. */
+    record Ordered(List<Operation> order) implements Analysis {}
+
+    /**
+     * Only necessary conditions hold. The search continues with a problem that has an order exactly if the partition
+     * has one, and fewer dead ends.
+     *
+     * @param passed the conditions, in words
+     * @param operations with their original indexes, in order of invocation
+     */
+    record Reduced(String passed, Model<?> model, List<Operation> operations) implements Analysis {}
+}

@@ -1,0 +1,65 @@
+package dev.seaworthy.checker;
+
+import dev.seaworthy.checker.search.SearchLimits;
+import java.util.List;
+
+/** Decides by the model's own {@link Analysis} where that applies, and otherwise by search. */
+record AnalysisDecider(PartitionDecider search) implements PartitionDecider {
+    static final String NAME = "dependencies";
+
+    /** Of a transaction with a few parts, rounded up. */
+    private static final long BYTES_PER_OPERATION = 600;
+
+    @Override
+    public String name() {
+        return search.name();
+    }
+
+    @Override
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, SearchLimits limits) {
+        if (!(model instanceof Analysis.Source source)) {
+            return search.decide(partition, model, visitedMax, limits);
+        }
+        long needed = BYTES_PER_OPERATION * partition.size();
+        Analysis analysis = needed > limits.memoryMaxBytes()
+                ? new Analysis.Skipped(ResultMessages.needsMemory(needed, limits, partition))
+                : source.analyze(partition.operations(), () -> partition.failed(model));
+        if (analysis instanceof Analysis.Refuted refuted) {
+            return PartitionResult.notLinearizable(NAME, Conflict.of(partition.key(), refuted.anomaly()), 0);
+        } else if (analysis instanceof Analysis.Ordered ordered) {
+            int[] order = ordered.order().stream().mapToInt(Operation::index).toArray();
+            return partition.verify(model, PartitionResult.linearizable(NAME, order, 0));
+        } else if (analysis instanceof Analysis.Reduced reduced) {
+            return searchReduced(partition, model, reduced, visitedMax, limits);
+        }
+        return search.decide(partition, model, visitedMax, limits)
+                .withRemark("the faster algorithm was skipped: " + ((Analysis.Skipped) analysis).reason());
+    }
+
+    private PartitionResult searchReduced(
+            HistoryPart partition, Model<?> model, Analysis.Reduced reduced, long visitedMax, SearchLimits limits) {
+        HistoryPart part = new HistoryPart(partition.key(), reduced.operations(), partition.history());
+        PartitionResult result = part.size() == 0
+                ? PartitionResult.linearizable(NAME, new int[0], 0)
+                : search.decide(part, reduced.model(), visitedMax, limits);
+        if (result.verdict() == Verdict.LINEARIZABLE) {
+            return partition.verify(model, result);
+        } else if (result.verdict() == Verdict.UNKNOWN || reduced.model().equals(model)) {
+            return result.withRemark("these checks passed: " + reduced.passed());
+        }
+        // The states and the times of the reduced problem would mean nothing to the reader.
+        Operation stuck = partition
+                .history()
+                .operation(result.conflict().operations().get(0).index());
+        Operation completed = stuck.isOk()
+                ? stuck
+                : partition.operations().stream()
+                        .filter(Operation::isOk)
+                        .findFirst()
+                        .orElseThrow();
+        String sentence =
+                "No order explains all results; the search ended at " + ResultMessages.timed(model, stuck) + '.';
+        Conflict conflict = new Conflict(partition.key(), List.of(completed), sentence);
+        return PartitionResult.notLinearizable(result.algorithm(), conflict, result.visited());
+    }
+}
