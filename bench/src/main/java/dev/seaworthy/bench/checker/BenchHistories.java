@@ -54,6 +54,7 @@ final class BenchHistories {
     }
 
     private static BenchHistory contest(String group, int value, GeneratedHistory scene) {
-        return new BenchHistory(Integer.toString(value), group, scene.history(), Models.casRegister());
+        return new BenchHistory(
+                Integer.toString(value), group, scene.history(new SequentialObject.Register()), Models.casRegister());
     }
 }

@@ -37,6 +37,9 @@ public final class CheckerBench implements Callable<Integer> {
     @Option(names = "--recorded-only", description = "Measure only the histories of --histories.")
     private boolean recordedOnly;
 
+    @Option(names = "--workloads-only", description = "Measure only the generated sets and lists.")
+    private boolean workloadsOnly;
+
     @Option(
             names = "--porcupine",
             paramLabel = "COMMAND",
@@ -64,6 +67,12 @@ public final class CheckerBench implements Callable<Integer> {
     public Integer call() throws IOException {
         if (recordedOnly && histories == null) {
             throw new ParameterException(spec.commandLine(), "--recorded-only needs --histories");
+        }
+        if (!recordedOnly) {
+            WorkloadSpeed.print(out);
+        }
+        if (workloadsOnly) {
+            return 0;
         }
         if (porcupine == null) {
             out.println(SKIPPED);

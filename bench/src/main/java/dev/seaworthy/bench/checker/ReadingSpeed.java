@@ -28,7 +28,9 @@ record ReadingSpeed(int operations) {
         Path file = Files.createTempFile("history", ".edn");
         try {
             try (BufferedWriter writer = Files.newBufferedWriter(file)) {
-                EdnHistoryWriter.write(new GeneratedHistory(operations, CLIENTS, 1, 1).history(), writer);
+                EdnHistoryWriter.write(
+                        new GeneratedHistory(operations, CLIENTS, 1, 1).history(new SequentialObject.Register()),
+                        writer);
             }
             out.printf(Locale.ROOT, "reading EDN, %.1f MB:%n", Files.size(file) / BYTES_PER_MEGABYTE);
             for (int round = 0; round < ROUNDS; round++) {
