@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.torture;
 
+import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.edn.EdnHistoryWriter;
 import dev.seaworthy.cli.check.CheckPage;
 import dev.seaworthy.cli.check.CheckReport;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Run a cluster on this machine under faults, and check its clients' history.",
             "Nodes are killed and paused, their network is partitioned and their disks are "
-                    + "filled while clients read, write, watch, and use leases, locks, users and membership changes."
+                    + "filled while clients read, write, watch, and use transactions, leases, locks, users and membership changes."
         },
         footerHeading = "%nExit codes: ",
         footer = "0 clean; 1 not linearizable, a workload's check failed, or a node ended by itself, does not serve "
@@ -99,7 +100,7 @@ public final class TortureCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description = "What runs beside reads and writes: leases, watches, locks, users, members, voters, "
-                    + "compactions; with --groups, moves; or none; default: all.")
+                    + "compactions, appends; with --groups, moves; or none; default: all.")
     private List<String> workloadNames = List.of();
 
     @Option(
@@ -164,8 +165,8 @@ public final class TortureCommand implements Callable<Integer> {
         if (!kept) {
             Folders.remove(folder);
         }
-        TortureReport finalReport =
-                new TortureReport(schedule, outcome, report.check(), kept ? Optional.of(folder) : Optional.empty());
+        TortureReport finalReport = new TortureReport(
+                schedule, outcome, report.check(), report.appends(), kept ? Optional.of(folder) : Optional.empty());
         PrintWriter lines = spec.commandLine().getOut();
         if (json) {
             Json.print(lines, finalReport.toJson());
@@ -296,16 +297,25 @@ public final class TortureCommand implements Callable<Integer> {
     }
 
     private TortureReport report(Path folder, FaultSchedule schedule, TortureRun.Outcome outcome) throws IOException {
-        Path file = folder.resolve("history.edn");
+        CheckReport check = check(folder, "history", outcome.history(), "kv");
+        Optional<CheckReport> appends = outcome.transactions().size() == 0
+                ? Optional.empty()
+                : Optional.of(check(folder, "appends", outcome.transactions(), "list-append"));
+        return new TortureReport(schedule, outcome, check, appends, Optional.of(folder));
+    }
+
+    private CheckReport check(Path folder, String name, History history, String model) throws IOException {
+        Path file = folder.resolve(name + ".edn");
         try (BufferedWriter text = Files.newBufferedWriter(file)) {
-            EdnHistoryWriter.write(outcome.history(), text);
+            EdnHistoryWriter.write(history, text);
         }
-        CheckReport check = HistoryCheck.withDefaults(commandContext, CHECK).of(file, verdict -> {});
+        CheckReport check =
+                HistoryCheck.withDefaults(commandContext, model, CHECK).of(file, verdict -> {});
         if (check.story().explanation().isPresent() == check.result().conflict().isPresent()
                 && check.input().isPresent()) {
-            CheckPage.write(folder.resolve("history.html"), check);
+            CheckPage.write(folder.resolve(name + ".html"), check);
         }
-        return new TortureReport(schedule, outcome, check, Optional.of(folder));
+        return check;
     }
 
     private void printMessage(String sentence) {

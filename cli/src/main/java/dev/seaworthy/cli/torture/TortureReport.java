@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a cluster under torture came to, for people and for programs.
@@ -28,19 +29,29 @@ import java.util.Optional;
  * @param schedule what was to go wrong
  * @param run what came of it
  * @param check the verdict on the history
+ * @param appends the verdict on the transactions of the workload {@code appends}, if there were any
  * @param out where everything was written; empty where nothing was kept
  */
-record TortureReport(FaultSchedule schedule, TortureRun.Outcome run, CheckReport check, Optional<Path> out) {
+record TortureReport(
+        FaultSchedule schedule,
+        TortureRun.Outcome run,
+        CheckReport check,
+        Optional<CheckReport> appends,
+        Optional<Path> out) {
     private static final String INDENT = "  ";
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** The exit code of the process. */
     int exitCode() {
-        if (!run.problems().isEmpty() || check.result().verdict() == Verdict.NOT_LINEARIZABLE) {
+        if (!run.problems().isEmpty() || checks().anyMatch(it -> it.result().verdict() == Verdict.NOT_LINEARIZABLE)) {
             return ExitCode.FOUND;
         }
-        return check.exitCode();
+        return checks().mapToInt(CheckReport::exitCode).max().orElseThrow();
+    }
+
+    private Stream<CheckReport> checks() {
+        return Stream.concat(Stream.of(check), appends.stream());
     }
 
     private long count(Outcome outcome) {
@@ -77,8 +88,10 @@ record TortureReport(FaultSchedule schedule, TortureRun.Outcome run, CheckReport
         columns.print(lines);
         run.losses().forEach((kind, losses) -> lines.println(INDENT + describe(kind, losses)));
         lines.println();
-        check.printVerdict(lines, paint);
-        check.printReasons(lines);
+        checks().forEach(it -> {
+            it.printVerdict(lines, paint);
+            it.printReasons(lines);
+        });
         if (run.problems().isEmpty()) {
             lines.println(paint.green("All " + schedule.nodes() + " nodes serve again, with the same history."));
         } else {
@@ -133,6 +146,7 @@ record TortureReport(FaultSchedule schedule, TortureRun.Outcome run, CheckReport
         }
         object.put("verdict", check.result().verdict().name());
         object.set("check", check.toJson());
+        object.set("appends", appends.map(CheckReport::toJson).orElse(null));
         ArrayNode problems = object.putArray("problems");
         run.problems().forEach(problems::add);
         object.put("out", out.map(Path::toString).orElse(null));

@@ -43,6 +43,7 @@ public final class TortureRun {
      * What came of it.
      *
      * @param history what the clients saw
+     * @param transactions what those of the workload {@code appends} saw
      * @param faults how often each form was carried out
      * @param losses how long writes were unavailable after the leader was lost
      * @param workloads how many observations of each workload were checked
@@ -51,13 +52,14 @@ public final class TortureRun {
      */
     public record Outcome(
             History history,
+            History transactions,
             Map<FaultType, Integer> faults,
             Map<FaultKind, FailoverTimes.Losses> losses,
             Map<WorkloadKind, Long> workloads,
             long nanos,
             List<String> problems) {
         static Outcome notStarted(List<String> problems) {
-            return new Outcome(History.of(List.of()), Map.of(), Map.of(), Map.of(), 0, problems);
+            return new Outcome(History.of(List.of()), History.of(List.of()), Map.of(), Map.of(), Map.of(), 0, problems);
         }
     }
 
@@ -122,7 +124,13 @@ public final class TortureRun {
         problems.forEach(nemesisLog::log);
         problems.addAll(workloads.violations());
         return new Outcome(
-                traffic.history(), nemesis.done(), recovery.byKind(), workloads.counts(), nanos, List.copyOf(problems));
+                traffic.history(),
+                workloads.transactions(),
+                nemesis.done(),
+                recovery.byKind(),
+                workloads.counts(),
+                nanos,
+                List.copyOf(problems));
     }
 
     /** Runs the nemesis until the schedule's time is over or {@code failed}, which is polled, returns true. */

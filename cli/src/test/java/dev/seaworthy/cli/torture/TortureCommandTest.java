@@ -63,6 +63,19 @@ class TortureCommandTest {
     }
 
     @Test
+    void listAppendFindsTransactionsThatReadAStaleState() throws Exception {
+        String arguments = "torture --nodes 3 --clients 1 --time 15s --faults partition --seed 3 --workloads appends"
+                + " --election-timeout 1s --zoo read-only-transaction-stale --json";
+        JsonNode result = Shell.run(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--out", home.toString()))
+                        .toArray(String[]::new))
+                .expect(ExitCode.FOUND)
+                .json();
+        assertEquals("LINEARIZABLE", result.get("verdict").asText(), "the other clients do not notice");
+        assertTrue(result.at("/appends/explanation/anomaly").asText().endsWith("-realtime"), result::toString);
+        assertTrue(Files.exists(home.resolve("appends.html")));
+    }
+
+    @Test
     void groupsMoveBetweenPartitionedHostsWhichAreNotKilled() throws Exception {
         String arguments = "torture --nodes 3 --groups 3 --clients 4 --time 10s --faults partition --seed 3"
                 + " --election-timeout 1s --json --out";
@@ -131,18 +144,30 @@ class TortureCommandTest {
         Path bent = home.resolve("bent.edn");
         Files.writeString(bent, read.replaceFirst("$1nobody's$2"));
         CheckReport check = HistoryCheck.withDefaults(
-                        Shell.surroundings(new RaftSimulator(), () -> 0), Duration.ofMinutes(1))
+                        Shell.surroundings(new RaftSimulator(), () -> 0), "kv", Duration.ofMinutes(1))
                 .of(bent, verdict -> {});
-        TortureRun.Outcome outcome =
-                new TortureRun.Outcome(History.of(List.of()), Map.of(), Map.of(), Map.of(), 1, List.of());
-        assertEquals(ExitCode.FOUND, new TortureReport(schedule, outcome, check, Optional.empty()).exitCode());
+        TortureRun.Outcome outcome = new TortureRun.Outcome(
+                History.of(List.of()), History.of(List.of()), Map.of(), Map.of(), Map.of(), 1, List.of());
+        assertEquals(
+                ExitCode.FOUND,
+                new TortureReport(schedule, outcome, check, Optional.empty(), Optional.empty()).exitCode());
         TortureRun.Outcome broken = new TortureRun.Outcome(
-                History.of(List.of()), Map.of(), Map.of(), Map.of(), 1, List.of("node 1 is gone"));
+                History.of(List.of()),
+                History.of(List.of()),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                1,
+                List.of("node 1 is gone"));
         CheckReport clean = HistoryCheck.withDefaults(
-                        Shell.surroundings(new RaftSimulator(), () -> 0), Duration.ofMinutes(1))
+                        Shell.surroundings(new RaftSimulator(), () -> 0), "kv", Duration.ofMinutes(1))
                 .of(history, verdict -> {});
-        assertEquals(ExitCode.FOUND, new TortureReport(schedule, broken, clean, Optional.empty()).exitCode());
-        assertEquals(ExitCode.CLEAN, new TortureReport(schedule, outcome, clean, Optional.empty()).exitCode());
+        assertEquals(
+                ExitCode.FOUND,
+                new TortureReport(schedule, broken, clean, Optional.empty(), Optional.empty()).exitCode());
+        assertEquals(
+                ExitCode.CLEAN,
+                new TortureReport(schedule, outcome, clean, Optional.empty(), Optional.empty()).exitCode());
     }
 
     @Test

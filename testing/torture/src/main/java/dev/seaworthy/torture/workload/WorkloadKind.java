@@ -16,6 +16,7 @@ public enum WorkloadKind {
     MEMBERS("membership changes"),
     VOTERS("changes of voters"),
     COMPACTIONS("compactions"),
+    APPENDS("transactions on lists"),
     MOVES("moves of groups");
 
     private final String unit;

@@ -3,6 +3,7 @@ package dev.seaworthy.torture.workload;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Outcome;
+import dev.seaworthy.checker.record.Recorder;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,6 +37,8 @@ public final class WorkloadRunner implements AutoCloseable {
     private final int groups;
     private final SpareNode spare;
     private final List<WatchWorkload> watchers = new ArrayList<>();
+    private final AppendWorkload.Shared appends =
+            new AppendWorkload.Shared(new Recorder(), new AtomicLong(), new ArrayList<>());
     private final ViolationCollector findings;
     private final WriteOracle writes;
     private final List<Workload> clients = new ArrayList<>();
@@ -125,6 +129,12 @@ public final class WorkloadRunner implements AutoCloseable {
                 clients.add(new UserWorkload(cluster, tenant, anonymous, new AccessOracle(findings), writes));
             }
             case COMPACTIONS -> clients.add(new CompactionWorkload(cluster, watchers, findings));
+            case APPENDS -> {
+                Stream.generate(() -> new AppendWorkload(cluster, appends, findings))
+                        .limit(CLIENTS_PER_WORKLOAD)
+                        .forEach(appends.clients()::add);
+                clients.addAll(appends.clients());
+            }
             case MOVES -> clients.add(moves(cluster));
             case MEMBERS, VOTERS -> {
                 String host = learnerSocket.getInetAddress().getHostAddress();
@@ -258,6 +268,11 @@ public final class WorkloadRunner implements AutoCloseable {
             }
             CommonRequests.pause(RETRY_PAUSE_MILLIS);
         }
+    }
+
+    /** The history of the workload {@code appends}, for the caller to check; empty without that workload. */
+    public History transactions() {
+        return appends.recorder().history();
     }
 
     /** The first violations so far, each in a sentence. */
