@@ -1,6 +1,7 @@
 package dev.seaworthy.checker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.edn.EdnHistoryReader;
@@ -70,6 +71,7 @@ class AnomalyTest {
             list-append | future read | [[:r 1 [1]] [:append 1 1]]
             list-append | internal inconsistency | [[:append 1 1] [:r 1 nil]]
             rw-register | G-single-realtime | [[:w 1 1]]; [[:w 1 2]]; [[:r 1 1]]
+            rw-register | G-single-realtime | [[:w 1 1]]; [[:w 1 2] [:w 2 2]] & [[:r 2 2] [:r 1 1]]
             rw-register | G2-item | [[:r 1 nil] [:w 2 1]] & [[:r 2 nil] [:w 1 1]]
             rw-register | P4 (lost update) | [[:w 1 1]]; [[:r 1 1] [:w 1 2]] & [[:r 1 1] [:w 1 3]]
             rw-register | G1b (intermediate read) | [[:w 1 1] [:w 1 2]]; [[:r 1 1]]
@@ -169,6 +171,18 @@ class AnomalyTest {
         int failed = text.contains("write 3") ? 3 : 1;
         String sentence = explain(model, text).sentence();
         assertTrue(sentence.contains("If #" + failed + " timed out, record it as :info"), sentence);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cas-register | write 1; cas [5 2] > fail; read > 2
+            list-append | [[:r 1 [1]]]; [[:append 1 1]] > fail
+            set | read > #{1}; add 1 > fail
+            """)
+    void timeoutIsNotSuggestedIfItWouldExplainNothing(String model, String text) {
+        String all = explain(model, text).toText()
+                + check(model, history(text)).conflict().orElseThrow().sentence();
+        assertFalse(all.contains("timed out"), all);
     }
 
     @Test

@@ -49,7 +49,7 @@ class WorkloadDifferentialTest {
         History recorded = WorkloadHistory.of(workload, seed, 7, 3, 15, 20 + (int) (seed >>> 8 & 1));
         History history = (seed >>> 9 & 3) == 0 ? recorded.withoutRealTime() : recorded;
         Model<?> model = workload.equals("bank") && (seed >>> 11 & 1) == 0
-                ? Models.named(workload, history, List.of(0L, 0L))
+                ? Models.withInitialValue(workload, history, List.of(0L, 0L))
                 : Models.named(workload).orElseThrow();
         // Drains can have too many steps for the definition.
         boolean expected = history.size() > 9

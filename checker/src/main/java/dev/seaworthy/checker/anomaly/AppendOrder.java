@@ -50,7 +50,7 @@ public final class AppendOrder {
         transactions.keys.forEach(key -> addDependencies(key, graph));
         int[] order = graph.sort();
         return order == null
-                ? new Analysis.Refuted(transactions.cycleIn(graph, this::reason))
+                ? new Analysis.Refuted(transactions.cycleIn(graph, this::reason, (before, after) -> false))
                 : new Analysis.Ordered(Arrays.stream(order)
                         .filter(transactions::tookEffect)
                         .mapToObj(transactions.operations::get)

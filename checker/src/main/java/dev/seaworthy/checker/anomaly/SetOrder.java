@@ -126,12 +126,12 @@ public final class SetOrder {
     private Anomaly neverAdded(Operation read, Object value) {
         String saw = id(read) + " read " + value(value);
         for (Operation add : failed.get()) {
-            if (add.function().equals("add") && Objects.equals(add.input(), value)) {
+            if (add.function().equals("add") && Objects.equals(add.input(), value) && !read.precedes(add)) {
                 String sentence = saw + ", although its add, " + id(add) + ", failed." + Words.failedAdvice(add);
                 return Anomaly.of("G1a (aborted read)", sentence, read, add);
             }
         }
-        return Anomaly.of("unexpected element", saw + ", which is impossible: it was never added.", read);
+        return Anomaly.of("unexpected element", saw + ", which is impossible: it was never added before that.", read);
     }
 
     private Analysis order() {

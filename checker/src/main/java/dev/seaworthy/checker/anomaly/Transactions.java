@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -122,6 +123,7 @@ final class Transactions {
         for (Operation transaction : failed.get()) {
             for (Object part : MicroOperation.allOf(transaction)) {
                 if (MicroOperation.of(part) != MicroOperation.READ
+                        && !reader.transaction.precedes(transaction)
                         && MicroOperation.key(part).equals(key.name())
                         && MicroOperation.value(part).equals(value)) {
                     String sentence = saw + ", although " + id(transaction) + ", which wrote it, failed."
@@ -130,7 +132,7 @@ final class Transactions {
                 }
             }
         }
-        return Anomaly.of("garbage read", saw + ", but no transaction wrote that.", reader.transaction);
+        return Anomaly.of("garbage read", saw + ", but no transaction had written that.", reader.transaction);
     }
 
     /** Checks the newest value that an access saw from outside, which has a writer. */
@@ -152,8 +154,13 @@ final class Transactions {
         return operations.get(node).isOk() || observed.get(node);
     }
 
-    /** The anomaly of a graph that cannot be sorted. */
-    Anomaly cycleIn(DependencyGraph graph, Reasons reasons) {
+    /**
+     * The anomaly of a graph that cannot be sorted.
+     *
+     * @param isByRealTime whether only real time gives the order of the versions that two accesses have
+     */
+    Anomaly cycleIn(DependencyGraph graph, Reasons reasons, BiPredicate<Access, Access> isByRealTime) {
+        boolean needsRealTime = false;
         List<Dependency> cycle = new ArrayList<>();
         boolean isLostUpdate = true;
         List<DependencyGraph.Step> steps = graph.cycle();
@@ -163,16 +170,19 @@ final class Transactions {
             if (step.kind() == Kind.REALTIME) {
                 cycle.add(Dependency.inRealTime(before, after));
                 isLostUpdate = false;
+                needsRealTime = true;
                 continue;
             }
             Key key = keys.get(step.key());
             Access first = key.accessOf(step.before());
             Access second = key.accessOf(step.after());
+            needsRealTime |= step.kind() != Kind.WR && isByRealTime.test(first, second);
             isLostUpdate &= first.read != null && first.read.equals(second.read);
             isLostUpdate &= step.key() == steps.get(0).key();
             cycle.add(new Dependency(before, after, step.kind(), reasons.of(key, first, second, step.kind())));
         }
-        return Anomaly.ofCycle(isLostUpdate ? "P4 (lost update)" : nameOf(cycle), cycle);
+        String name = needsRealTime ? nameOf(cycle) + "-realtime" : nameOf(cycle);
+        return Anomaly.ofCycle(isLostUpdate ? "P4 (lost update)" : name, cycle);
     }
 
     private static String nameOf(List<Dependency> cycle) {
@@ -183,12 +193,9 @@ final class Transactions {
             antiDependencies += kinds.get(i) == Kind.RW ? 1 : 0;
             adjacent |= kinds.get(i) == Kind.RW && kinds.get((i + 1) % kinds.size()) == Kind.RW;
         }
-        String name;
         if (antiDependencies == 0) {
-            name = kinds.contains(Kind.WR) ? "G1c" : "G0";
-        } else {
-            name = antiDependencies == 1 ? "G-single" : adjacent ? "G2-item" : "G-nonadjacent";
+            return kinds.contains(Kind.WR) ? "G1c" : "G0";
         }
-        return kinds.contains(Kind.REALTIME) ? name + "-realtime" : name;
+        return antiDependencies == 1 ? "G-single" : adjacent ? "G2-item" : "G-nonadjacent";
     }
 }

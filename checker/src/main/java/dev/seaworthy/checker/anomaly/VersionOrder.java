@@ -100,7 +100,8 @@ public final class VersionOrder {
             for (Key key : order.transactions.keys) {
                 order.addDependencies(key, graph, round > 0);
             }
-            anomaly = graph.sort() == null ? order.transactions.cycleIn(graph, order::reason) : null;
+            anomaly =
+                    graph.sort() == null ? order.transactions.cycleIn(graph, order::reason, order::isByRealTime) : null;
         }
         return anomaly != null
                 ? new Analysis.Refuted(anomaly)
@@ -203,6 +204,10 @@ public final class VersionOrder {
         chain.members.forEach(it -> graph.add(it.node, node, it.written.isEmpty() ? Kind.RW : Kind.WW, key.number()));
     }
 
+    private boolean isByRealTime(Access before, Access after) {
+        return after.read == null && chains.get(before).head != null;
+    }
+
     private String reason(Key key, Access before, Access after, Kind kind) {
         if (kind == Kind.WR) {
             return after + " read " + value(after.read) + " from " + key + ", which " + before + " wrote";
@@ -211,7 +216,7 @@ public final class VersionOrder {
                 ? before + " read " + value(before.read) + " from " + key
                 : before + " wrote " + value(before.lastWritten()) + " to " + key;
         String both = first + ", and " + after + " wrote the later version " + value(after.lastWritten());
-        if (after.read != null || chains.get(before).head == null) {
+        if (!isByRealTime(before, after)) {
             return both;
         }
         Access early = chains.get(before).completedFirst;

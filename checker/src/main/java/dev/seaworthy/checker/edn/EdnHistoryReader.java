@@ -57,7 +57,7 @@ public final class EdnHistoryReader {
         return read(source, in, new Timeline());
     }
 
-    /** The same, and fills in an empty timeline. Not part of the supported API. */
+    /** The same, and fills in an empty timeline, whose members are not part of the supported API. */
     public static History read(String source, InputStream in, Timeline timeline) throws IOException {
         return read(source, in, Optional.empty(), Optional.empty(), timeline);
     }

@@ -23,8 +23,7 @@ final class HistoryAssembler {
     private static final String NEMESIS = "nemesis";
 
     /** Functions whose result is the observed value. Without that result, the operation cannot be checked. */
-    private static final List<String> OBSERVING_FUNCTIONS =
-            List.of("read", "get", "dequeue", "contains", "txn", "drain", "generate");
+    private static final List<String> OBSERVING_FUNCTIONS = List.of("read", "get", "dequeue", "contains", "txn");
 
     private final ByteSource source;
     private final Optional<Model<?>> model;

@@ -3,6 +3,7 @@ package dev.seaworthy.checker.edn;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.anomaly.MicroOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +43,9 @@ public final class IndependentKeys {
         boolean replaces = false;
         for (Operation operation : history.operations()) {
             if (isKeyed(operation)) {
-                isMarked |= WITHOUT_ARGUMENT.contains(operation.function()) || isAnsweredForItsKey(operation);
+                isMarked |= WITHOUT_ARGUMENT.contains(operation.function())
+                        || isAnsweredForItsKey(operation)
+                        || isTransaction(part(operation.input(), 1));
                 replaces |= operation.function().equals("cas") && operation.isOk();
             } else if (stranger == null) {
                 stranger = operation;
@@ -68,9 +71,15 @@ public final class IndependentKeys {
         }
         Object argument = part(operation.input(), 1);
         boolean isArgument = WITHOUT_ARGUMENT.contains(operation.function())
-                ? argument == null || VERSIONED_READ.equals(argument)
+                ? argument == null || VERSIONED_READ.equals(argument) || isTransaction(argument)
                 : !operation.function().equals("cas") || isPair(argument);
         return isArgument && (!operation.isOk() || answersItsKey(operation));
+    }
+
+    private static boolean isTransaction(Object value) {
+        return value instanceof List<?> parts
+                && !parts.isEmpty()
+                && parts.stream().allMatch(part -> MicroOperation.of(part) != null);
     }
 
     /** A set that is asked about the pair {@code [1 5]} answers true or false, not {@code [1 true]}. */

@@ -89,7 +89,7 @@ final class ContradictionFormatter<S> {
         }
         List<Operation> authors = new ArrayList<>(partition);
         authors.removeIf(operation -> !action(operation).produces(value) || operation.index() == only.index());
-        Optional<Operation> failed = FailedWrites.before(only, history, model).writerOf(value);
+        Optional<Operation> failed = FailedWrites.before(only, history, model).plainWriterOf(value, null);
         if (failed.isPresent() && (authors.isEmpty() || only.precedes(authors.get(0)))) {
             return failedWrite(only, failed.get());
         }

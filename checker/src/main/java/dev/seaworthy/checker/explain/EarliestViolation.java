@@ -27,7 +27,7 @@ record EarliestViolation<S>(List<Operation> operations, ShortestPrefix<S> prefix
         // A partition that is hard to decide must leave some of the budget for shrinking.
         PartialCheck<S> others = trial.half();
         int failing = 1;
-        boolean isEarliest = true;
+        boolean isEarliest = best.isDecided();
         for (Map.Entry<Object, List<Operation>> other : partitions.entrySet()) {
             if (other.getKey().equals(refuted.partition())) {
                 continue;

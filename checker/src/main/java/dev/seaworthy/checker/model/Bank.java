@@ -2,16 +2,20 @@ package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.anomaly.BalanceBounds;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -64,6 +68,30 @@ record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, An
         Map<String, Long> balances = new LinkedHashMap<>();
         map.forEach((account, balance) -> balances.put(account, (Long) balance));
         return balances;
+    }
+
+    /**
+     * A history has vectors and maps alike as lists, so a vector of balances would be misread. It shows in a read that
+     * has none of the accounts of the transfers.
+     *
+     * @throws IllegalArgumentException if there is such a read
+     */
+    static void requireMaps(History history) {
+        Set<String> accounts = new LinkedHashSet<>();
+        history.operations().stream()
+                .map(it -> Transfer.of(it.input()))
+                .filter(Objects::nonNull)
+                .forEach(it -> accounts.addAll(List.of(it.from(), it.to())));
+        for (Operation read : history.operations()) {
+            Map<String, Long> seen = isRead(read) && read.isOk() ? balancesOf(read.output()) : null;
+            if (seen != null
+                    && !seen.isEmpty()
+                    && !accounts.isEmpty()
+                    && Collections.disjoint(accounts, seen.keySet())) {
+                throw new IllegalArgumentException("operation " + read.index() + " reads none of the accounts "
+                        + accounts + "; write its balances as a map, such as {0 10, 1 10}");
+            }
+        }
     }
 
     @Override

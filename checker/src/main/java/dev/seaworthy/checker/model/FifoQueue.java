@@ -136,6 +136,10 @@ final class FifoQueue implements QueueLike<FifoQueue.State> {
 
     @Override
     public String describeState(State state) {
-        return state.values().size() == 0 ? "the queue is empty" : "the queue holds " + state.values();
+        String values = state.values().size() == 0 ? "the queue is empty" : "the queue holds " + state.values();
+        return state.steps().size() == 0
+                ? values
+                : values + ", and drains have reached "
+                        + state.steps().describe("steps", (drain, step) -> "step " + step);
     }
 }

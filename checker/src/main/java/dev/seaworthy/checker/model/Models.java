@@ -144,6 +144,8 @@ public final class Models {
      *   <li>A set that is never read as a whole is partitioned by value. Registers are partitioned if no transaction
      *       touches two of them.
      * </ul>
+     *
+     * @throws IllegalArgumentException if the reads of a bank are not maps of its accounts
      */
     public static Optional<Model<?>> named(String name, History history) {
         List<Operation> operations = history.operations();
@@ -158,6 +160,10 @@ public final class Models {
             case "multi-register" ->
                 Optional.of(registers(history, operations.stream().anyMatch(MultiRegister::sawUnset) ? null : 0L));
             case "rw-register" -> Optional.of(registers(history, null));
+            case "bank" -> {
+                Bank.requireMaps(history);
+                yield named(name);
+            }
             default -> named(name);
         };
     }
@@ -168,7 +174,10 @@ public final class Models {
      *
      * @throws IllegalArgumentException if the model has no initial value, or not one of this type
      */
-    public static Model<?> named(String name, History history, Object initial) {
+    public static Model<?> withInitialValue(String name, History history, Object initial) {
+        if (named(name, history).isEmpty()) {
+            throw new IllegalArgumentException("there is no model " + name);
+        }
         Model<?> model = switch (name) {
             case "register", "cas-register" -> new Register(name.equals("cas-register"), initial);
             case "multi-register", "rw-register" -> registers(history, initial);

@@ -20,7 +20,7 @@ public final class QueueDrains {
      * Returns the history with one operation for each step of a drain, which raises the indexes of later operations.
      * The first drain of unknown outcome gets a step for each value that no other operation has dequeued.
      *
-     * @throws IllegalArgumentException if the answer to a drain is not nil or a list of values other than nil
+     * @throws IllegalArgumentException if the answer to a drain is not a list of values other than nil
      */
     public static History split(History history) {
         Map<Object, Integer> missing = missingValues(history);
@@ -58,7 +58,7 @@ public final class QueueDrains {
     private static List<?> valuesOf(Operation drain) {
         if (drain.output() instanceof List<?> values && values.stream().allMatch(Objects::nonNull)) {
             return values;
-        } else if (drain.output() == null) {
+        } else if (!drain.isOk()) {
             return List.of();
         }
         throw new IllegalArgumentException(

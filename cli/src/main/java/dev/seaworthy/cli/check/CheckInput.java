@@ -50,7 +50,7 @@ record CheckInput(Path file, History history, Model<?> model, Timeline timeline)
             History history = name.equals("fifo-queue") ? inFile(file, () -> QueueDrains.split(keyed)) : keyed;
             String advice = choice.name().isPresent() ? "" : "; --model selects another model, or a class of your own";
             requireLanguageOf(Models.named(name).orElseThrow(), file, history, advice);
-            return new CheckInput(file, history, choice.variant(name, history), timeline);
+            return new CheckInput(file, history, inFile(file, () -> choice.variant(name, history)), timeline);
         } catch (HistoryFormatException malformed) {
             throw new BadInputException(malformed.getMessage(), malformed);
         } catch (Deadline.ExceededException over) {

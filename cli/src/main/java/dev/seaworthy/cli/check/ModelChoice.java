@@ -28,13 +28,15 @@ record ModelChoice(Optional<String> name, Optional<Model<?>> own, Optional<Strin
     /**
      * The variant of a built-in model for a history whose operations it accepts.
      *
+     * @throws IllegalArgumentException if the model cannot read the history
      * @throws BadInputException if the initial value does not fit
      */
     Model<?> variant(String model, History history) {
+        Model<?> inferred = Models.named(model, history).orElseThrow();
         try {
             return initial.isEmpty()
-                    ? Models.named(model, history).orElseThrow()
-                    : Models.named(model, history, EdnHistoryReader.parseValue("--initial", initial.get()));
+                    ? inferred
+                    : Models.withInitialValue(model, history, EdnHistoryReader.parseValue("--initial", initial.get()));
         } catch (HistoryFormatException malformed) {
             throw new BadInputException(
                     malformed.getMessage() + "; give it in EDN, as in 5, '\"text\"' or '{0 100}'", malformed);

@@ -52,7 +52,17 @@ final class ModelDetector {
 
     private static String transactions(History history) {
         boolean appends = history.operations().stream().anyMatch(it -> hasPart(it.input(), MicroOperation.APPEND));
-        return appends ? "list-append" : "multi-register";
+        boolean writes = history.operations().stream().anyMatch(it -> hasPart(it.input(), MicroOperation.WRITE));
+        return appends || !writes && history.operations().stream().anyMatch(ModelDetector::readsList)
+                ? "list-append"
+                : "multi-register";
+    }
+
+    private static boolean readsList(Operation transaction) {
+        return transaction.output() instanceof List<?> parts
+                && parts.stream()
+                        .anyMatch(
+                                part -> MicroOperation.of(part) != null && MicroOperation.value(part) instanceof List);
     }
 
     private static boolean hasPart(Object input, MicroOperation kind) {
@@ -85,8 +95,11 @@ final class ModelDetector {
             }
         }
         // The workloads of sets add each value once.
-        boolean repeats =
-                history.operations().stream().map(Operation::input).distinct().count() < history.size();
+        List<Object> added = history.operations().stream()
+                .filter(it -> it.function().equals("add"))
+                .map(Operation::input)
+                .toList();
+        boolean repeats = added.stream().distinct().count() < added.size();
         if (!isRead && !(addsOnlyNumbers && repeats)) {
             throw new IllegalArgumentException(UNSURE);
         }

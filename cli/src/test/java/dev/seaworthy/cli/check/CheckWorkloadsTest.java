@@ -60,6 +60,9 @@ class CheckWorkloadsTest {
     @CsvSource(delimiter = '|', textBlock = """
             list-append        | txn      | [[:append 1 2] [:r 1 nil]]  | [[:append 1 2] [:r 1 [2]]]
             multi-register     | read     | [[:r 1 nil]]                | [[:r 1 nil]]
+            multi-register     | read     | [7 [[:r 1 nil]]]            | [7 [[:r 1 nil]]]
+            list-append        | txn      | [7 [[:append 1 2]]]         | [7 [[:append 1 2]]]
+            list-append        | txn      | [[:r 1 nil]]                | [[:r 1 []]]
             bank               | transfer | {:from 0 :to 1 :amount 2}   | {:from 0 :to 1 :amount 2}
             unique-ids         | generate | nil                         | 7
             fifo-queue         | drain    | nil                         | []
@@ -74,6 +77,22 @@ class CheckWorkloadsTest {
                         .json()
                         .get("model")
                         .asText());
+    }
+
+    @Test
+    void balancesInAVectorAreNotTakenForAMap() throws IOException {
+        String transfer = "{:from 0 :to 1 :amount 3}";
+        String history =
+                call("read", "nil", "[10 10]") + call("transfer", transfer, transfer) + call("read", "nil", "[7 13]");
+
+        assertRefused("as a map", check(history));
+    }
+
+    @Test
+    void readsWithoutAnAnswerDoNotMakeASetACounter() throws IOException {
+        String unanswered = call("read", "nil", "nil").replace(":ok", ":fail");
+
+        assertRefused("--model", check(call("add", "1", "1") + call("add", "2", "2") + unanswered + unanswered));
     }
 
     @Test
