@@ -19,7 +19,7 @@ record FaultyStateMachine(StateMachine inner, ReplicaMonitor replica)
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
         if (replica.mustThrow) {
-            replica.hasThrown = true;
+            replica.onInjectedFailure();
             throw new IllegalStateException("an injected failure");
         }
         replica.process.budget.spend(replica.group.commandNanos);

@@ -431,4 +431,9 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     public ToLongFunction<Message> frameNumbers() {
         return HostNetwork::numberOf;
     }
+
+    void onInjectedFailure() {
+        hasThrown = true;
+        world.disturbances().onReplicaFault();
+    }
 }

@@ -67,7 +67,7 @@ public final class RollingRestart {
         if (next == null || world.now() >= world.scenario().healNanos()) {
             return;
         }
-        long disturbances = world.disturbances().count();
+        long disturbances = world.disturbances().countWithReplicaFaults();
         List<Integer> probed = List.copyOf(unconfirmed);
         if (unconfirmed.stream().allMatch(this::isReady)) {
             for (int node : probed) {
@@ -82,7 +82,7 @@ public final class RollingRestart {
                 // A fault that began before the probes may stop its process only now.
                 restart(
                         next,
-                        disturbances == world.disturbances().count()
+                        disturbances == world.disturbances().countWithReplicaFaults()
                                 && probed.stream().allMatch(it -> processes.health(it) != null));
             }
             poll();

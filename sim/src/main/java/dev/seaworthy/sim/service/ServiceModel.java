@@ -159,7 +159,7 @@ public final class ServiceModel {
                 .nanos(world.scenario());
     }
 
-    /** What a leader with a {@linkplain #DELAYING delaying} fault may add to a read. */
+    /** What a leader with a {@linkplain #DELAYING delaying} fault may add to a read or a commit. */
     public long leaderDelayNanos() {
         return world.now() < delayedUntilNanos ? callNanos() : 0;
     }
