@@ -50,7 +50,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Run a cluster on this machine under faults, and check its clients' history.",
             "Nodes are killed and paused, their network is partitioned and their disks are "
-                    + "filled while clients read, write, watch, and use transactions, leases, locks, users and membership changes."
+                    + "filled while clients read, write, watch, and use transactions, leases, locks, users and "
+                    + "membership changes."
         },
         footerHeading = "%nExit codes: ",
         footer = "0 clean; 1 not linearizable, a workload's check failed, or a node ended by itself, does not serve "
