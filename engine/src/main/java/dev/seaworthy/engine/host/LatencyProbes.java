@@ -22,6 +22,7 @@ final class LatencyProbes implements ReplicaExtension {
     private final TreeMap<Member, Probe> unanswered = new TreeMap<>();
     private ExtensionHost host;
     private long term;
+    private boolean hasLedTerm;
     private long nextCheckNanos = Long.MIN_VALUE;
     private long nextReportNanos = Long.MIN_VALUE;
 
@@ -53,6 +54,7 @@ final class LatencyProbes implements ReplicaExtension {
     private void enterTerm() {
         if (term != host.core().term()) {
             term = host.core().term();
+            hasLedTerm = false;
             unanswered.clear();
             lastIndex = 0;
             hadReads = false;
@@ -67,6 +69,7 @@ final class LatencyProbes implements ReplicaExtension {
             unanswered.entrySet().removeIf(it -> answer(it.getKey(), it.getValue()));
         }
         if (host.core().role() == RoleName.LEADER) {
+            hasLedTerm = true;
             if (host.now() >= nextCheckNanos) {
                 checkOwnWork(host.core());
             }
@@ -81,10 +84,13 @@ final class LatencyProbes implements ReplicaExtension {
         if (!host.hasApplied(probe.index())) {
             return false;
         }
-        if (host.core().role() == RoleName.LEADER || couldLead(host.core().status())) {
+        Status self = host.core().status();
+        // A saturated leader may drop most frames for one voter, which then cannot measure it, but may be needed.
+        boolean hasLostLeader = self.role() == RoleName.PRE_CANDIDATE && !hasLedTerm && hasUsableLog(self);
+        if (self.role() == RoleName.LEADER || couldLead(self) || hasLostLeader) {
             host.send(from, ExtensionMessage.LATENCY_REPLY, out -> {
                 out.writeLong(probe.round());
-                out.writeBoolean(suspectsLeader.getAsBoolean());
+                out.writeBoolean(hasLostLeader || suspectsLeader.getAsBoolean());
             });
         }
         return true;
@@ -92,9 +98,11 @@ final class LatencyProbes implements ReplicaExtension {
 
     /** A leader that has stepped down knows no leader, and so is silent while its queued heartbeats still arrive. */
     static boolean couldLead(Status follower) {
-        return follower.leaderId() != 0
-                && !follower.recovering()
-                && follower.disk().refusal() == null;
+        return follower.leaderId() != 0 && hasUsableLog(follower);
+    }
+
+    private static boolean hasUsableLog(Status replica) {
+        return !replica.recovering() && replica.disk().refusal() == null;
     }
 
     private void checkOwnWork(RaftCore core) {

@@ -36,6 +36,16 @@ class SlowLeaderDetectorTest {
     }
 
     @Test
+    void voterThatHasLostTheSlowLeaderHelpsToReplaceIt() {
+        cluster.start(CURRENT);
+        cluster.delayMillis = (from, to) -> from == 1 && to == 3 ? 1_000_000 : slowAtNode1(from, to);
+
+        cluster.run(4_000);
+
+        assertNotEquals(1, cluster.leader().orElseThrow().core().self().nodeId());
+    }
+
+    @Test
     void leaderStaysIfAllLinksAreSlow() {
         cluster.start(CURRENT);
         cluster.delayMillis = (from, to) -> 60;
