@@ -5,7 +5,6 @@ import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.cli.common.BadInputException;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -33,9 +32,7 @@ final class ModelLoader {
             if (!Model.class.isAssignableFrom(type)) {
                 throw new BadInputException("--model: " + name + " does not implement " + Model.class.getName());
             }
-            Constructor<?> constructor = type.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return (Model<?>) constructor.newInstance();
+            return (Model<?>) type.getConstructor().newInstance();
         } catch (ClassNotFoundException missing) {
             throw new BadInputException(
                     "there is no model '" + name + "'; there are " + String.join(", ", Models.names())
@@ -44,7 +41,8 @@ final class ModelLoader {
         } catch (InvocationTargetException | ExceptionInInitializerError thrown) {
             throw new BadInputException("--model: creating " + name + " threw " + thrown.getCause(), thrown);
         } catch (ReflectiveOperationException unfit) {
-            throw new BadInputException("--model: " + name + " needs a constructor without parameters", unfit);
+            throw new BadInputException(
+                    "--model: " + name + " must be public, and have a public constructor without parameters", unfit);
         } catch (IOException | LinkageError unreadable) {
             throw new BadInputException("--model: cannot load " + name + ": " + unreadable, unreadable);
         }

@@ -23,7 +23,7 @@ class CheckWorkloadsTest {
     private Path folder;
 
     /** A number that only grows. */
-    static final class Clock implements Model<Long> {
+    public static final class Clock implements Model<Long> {
         @Override
         public String name() {
             return "clock";
