@@ -161,6 +161,17 @@ public final class SimNetwork {
         return storms.stream().anyMatch(it -> it.kind() == FaultKind.DELAY && it.affects(from, to));
     }
 
+    /** The lowest bandwidth that a fault of this node leaves its links; {@link Long#MAX_VALUE} without such a fault. */
+    public long bytesPerSecond(int node) {
+        long lowest = Long.MAX_VALUE;
+        for (NetworkFaultBurst storm : storms) {
+            if (storm.kind() == FaultKind.BANDWIDTH && storm.node() == node) {
+                lowest = Math.min(lowest, storm.bytesPerSecond());
+            }
+        }
+        return lowest;
+    }
+
     /** When a link takes its next message without queuing it; may be in the past. */
     public long writableNanos(int from, int to) {
         return bandwidthLimits.writableNanos(from, to, storms);

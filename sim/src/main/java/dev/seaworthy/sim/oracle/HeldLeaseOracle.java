@@ -216,9 +216,8 @@ public final class HeldLeaseOracle {
      * Reports a lease that stays for too long. Called periodically.
      *
      * @param ledNanos since when a majority has served under one leader; {@link Long#MAX_VALUE} if none does
-     * @param delayNanos what a slow leader that may stay adds to each commit, and so to that of an expiry
      */
-    public void checkExpiry(long now, long ledNanos, long delayNanos) {
+    public void checkExpiry(long now, long ledNanos) {
         long calmNanos = Math.max(ledNanos, standbyEndNanos);
         long idleNanos = bySlowestClock(now - Math.max(calmNanos, appliedNanos));
         if (!known.isEmpty() && idleNanos > idleNanosMax + reactionNanos) {
@@ -235,7 +234,7 @@ public final class HeldLeaseOracle {
             } else if (sink.judges(
                     Check.LEASE_EXPIRES, calmNanos == Long.MAX_VALUE ? "standby, or no majority serves" : null)) {
                 long spentNanos = lease.spentNanos + clusterNanos(lease, now);
-                if (spentNanos > lease.ttlNanos + lease.ttlNanos / 100 + reactionNanos + delayNanos) {
+                if (spentNanos > lease.ttlNanos + lease.ttlNanos / 100 + reactionNanos) {
                     sink.report(
                             HELD_LEASE,
                             "STAYS",

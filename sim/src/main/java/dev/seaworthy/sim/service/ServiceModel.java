@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -41,6 +42,9 @@ public final class ServiceModel {
 
     /** A database with tiny batches may need a job for each entry, so it must do this many in an election timeout. */
     private static final int DATABASE_JOBS_MIN = 100;
+
+    /** About what the frame of an entry takes besides its payload. */
+    private static final long FRAME_OVERHEAD_BYTES = 100;
 
     /** A leader with these faults may stay, and then has to let the others serve. */
     private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
@@ -159,7 +163,7 @@ public final class ServiceModel {
                 .nanos(world.scenario());
     }
 
-    /** What a leader with a {@linkplain #DELAYING delaying} fault may add to a read or a commit. */
+    /** What a leader with a {@linkplain #DELAYING delaying} fault may add to a read. */
     public long leaderDelayNanos() {
         return world.now() < delayedUntilNanos ? callNanos() : 0;
     }
@@ -285,6 +289,9 @@ public final class ServiceModel {
     /** Opens windows, and judges the obligations that members and hosts share. Called twice per progress unit. */
     public void check() {
         int leader = leader();
+        if (leader != 0 && loadExceedsBandwidth(leader)) {
+            close(Disturbances.ALL);
+        }
         boolean isLed = leader != 0 && isSteady(leader);
         if (isLed && leadsInSpiteOfDelays(leader)) {
             delayedUntilNanos = world.now() + TimeBound.RETRIES.nanos(world.scenario());
@@ -302,6 +309,26 @@ public final class ServiceModel {
         obligations.beginRound();
         elections.check();
         progress.check();
+    }
+
+    /**
+     * Whether the writes since the last check need more than the bandwidth that a fault leaves the leader. From then on
+     * it is not slightly but much slower than the others, and has the time of an election to be replaced.
+     */
+    private boolean loadExceedsBandwidth(int leader) {
+        long bytesPerSecond = world.network().bytesPerSecond(leader);
+        if (bytesPerSecond == Long.MAX_VALUE) {
+            return false;
+        }
+        GhostState ghost = replicas.oracles().ghost();
+        long bytes = 0;
+        for (long index = monitor.lastIndex(leader);
+                index > Math.max(lastIndex, ghost.logs().base(leader));
+                index--) {
+            bytes += FRAME_OVERHEAD_BYTES
+                    + ghost.tree().entry(ghost.logs().at(leader, index)).payload().length;
+        }
+        return bytes * 1e9 / bytesPerSecond > world.scenario().progressUnitNanos() / 2.0;
     }
 
     boolean follows(int node) {

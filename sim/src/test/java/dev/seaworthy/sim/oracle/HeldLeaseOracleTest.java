@@ -117,25 +117,16 @@ class HeldLeaseOracleTest {
     }
 
     @Test
-    void slowLeaderAddsOnlyTheTimeOfItsCommit() {
-        calm(0, 1_750);
-        oracle.checkExpiry(1_850 * MILLI, 0, 100 * MILLI);
-        assertEquals(List.of(), violations);
-        oracle.checkExpiry(1_900 * MILLI, 0, 100 * MILLI);
-        assertEquals(List.of("STAYS"), violations);
-    }
-
-    @Test
     void aLogWithoutEntriesIsReportedWhileThereAreLeases() {
-        oracle.checkExpiry(1_350 * MILLI, 0, 0);
+        oracle.checkExpiry(1_350 * MILLI, 0);
         assertEquals(List.of(), violations);
-        oracle.checkExpiry(1_400 * MILLI, 0, 0);
+        oracle.checkExpiry(1_400 * MILLI, 0);
         assertEquals(List.of("NO_ENTRY"), violations);
     }
 
     private void calm(long sinceMillis, long untilMillis) {
-        oracle.checkExpiry(sinceMillis * MILLI, sinceMillis * MILLI, 0);
+        oracle.checkExpiry(sinceMillis * MILLI, sinceMillis * MILLI);
         oracle.applied(untilMillis * MILLI);
-        oracle.checkExpiry(untilMillis * MILLI, sinceMillis * MILLI, 0);
+        oracle.checkExpiry(untilMillis * MILLI, sinceMillis * MILLI);
     }
 }

@@ -217,10 +217,7 @@ public final class ServerOracles {
         records.checkProgress(relayLimitNanos);
         timers.checkProgress(log.latest().clusterNanos());
         versions.checkProgress();
-        leases.checkExpiry(
-                cluster.now(),
-                cluster.service().servingSinceNanos(),
-                cluster.service().leaderDelayNanos());
+        leases.checkExpiry(cluster.now(), cluster.service().servingSinceNanos());
     }
 
     /** A client begins a write that it must not execute twice. */
