@@ -93,7 +93,7 @@ final class WorkloadHistory {
             case "set" -> builder.invoke(process, reads ? "read" : "add", reads ? null : ++values);
             case "counter" ->
                 builder.invoke(
-                        process, reads ? "read" : "add", reads ? null : random.nextLong(faultPercent % 2 * -2, 4));
+                        process, reads ? "read" : "add", reads ? null : random.nextLong(faultPercent % 2 * -2L, 4));
             case "fifo-queue" ->
                 builder.invoke(
                         process,

@@ -7,7 +7,7 @@ import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.Dependency.Kind;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
-import dev.seaworthy.checker.anomaly.Transactions.Key;
+import dev.seaworthy.checker.anomaly.Transactions.KeyHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ public final class AppendOrder {
     }
 
     private Analysis analyze() {
-        for (Key key : transactions.keys) {
+        for (KeyHistory key : transactions.keys) {
             Anomaly anomaly = checkReads(key);
             if (anomaly != null) {
                 return new Analysis.Refuted(anomaly);
@@ -66,7 +66,7 @@ public final class AppendOrder {
     }
 
     /** Returns an anomaly, or null. */
-    private Anomaly checkReads(Key key) {
+    private Anomaly checkReads(KeyHistory key) {
         Access all = null;
         for (Access access : key.accesses()) {
             all = access.read != null && size(access) > size(all) ? access : all;
@@ -89,7 +89,7 @@ public final class AppendOrder {
     }
 
     /** Checks that each element was appended, and follows those that its transaction appended before it. */
-    private Anomaly checkElements(Key key, Access reader) {
+    private Anomaly checkElements(KeyHistory key, Access reader) {
         Map<Access, Integer> seen = new LinkedHashMap<>();
         for (int i = 0; i < size(reader); i++) {
             Object value = element(reader, i);
@@ -115,14 +115,14 @@ public final class AppendOrder {
         return null;
     }
 
-    private static Anomaly incompatible(Key key, Access one, Access other, int position) {
+    private static Anomaly incompatible(KeyHistory key, Access one, Access other, int position) {
         String sentence = "Element " + (position + 1) + " of " + key + " is " + value(element(one, position)) + " for "
                 + one + ", but " + value(element(other, position)) + " for " + other
                 + ". Of two reads of a list, one is a prefix of the other.";
         return Anomaly.of("incompatible order", sentence, one.transaction, other.transaction);
     }
 
-    private void addDependencies(Key key, DependencyGraph graph) {
+    private void addDependencies(KeyHistory key, DependencyGraph graph) {
         Access all = longest.get(key.number());
         int[] writers = new int[size(all)];
         int last = -1;
@@ -173,7 +173,7 @@ public final class AppendOrder {
         return to - from;
     }
 
-    private String reason(Key key, Access before, Access after, Kind kind) {
+    private String reason(KeyHistory key, Access before, Access after, Kind kind) {
         if (kind == Kind.WR) {
             return after + " read " + value(before.lastWritten()) + " from " + key + ", which " + before + " appended";
         } else if (kind == Kind.RW) {

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 final class Transactions {
     /** The accesses to one key, in order of invocation, and the one that wrote each value. */
-    record Key(int number, Object name, List<Access> accesses, Map<Object, Access> writers) {
+    record KeyHistory(int number, Object name, List<Access> accesses, Map<Object, Access> writers) {
         Access accessOf(int node) {
             return accesses.stream().filter(it -> it.node == node).findFirst().orElseThrow();
         }
@@ -38,11 +38,11 @@ final class Transactions {
 
     /** Puts a dependency between two accesses into words. */
     interface Reasons {
-        String of(Key key, Access before, Access after, Kind kind);
+        String of(KeyHistory key, Access before, Access after, Kind kind);
     }
 
     final List<Operation> operations;
-    final List<Key> keys = new ArrayList<>();
+    final List<KeyHistory> keys = new ArrayList<>();
 
     private final Supplier<List<Operation>> failed;
     private final BitSet observed = new BitSet();
@@ -58,11 +58,11 @@ final class Transactions {
      * @param initial the value of a register; null for lists
      */
     Analysis read(Object initial) {
-        Map<Object, Key> byName = new LinkedHashMap<>();
+        Map<Object, KeyHistory> byName = new LinkedHashMap<>();
         for (int node = 0; node < operations.size(); node++) {
             Operation transaction = operations.get(node);
             for (Object part : MicroOperation.allOf(transaction)) {
-                Key key = byName.computeIfAbsent(MicroOperation.key(part), this::addKey);
+                KeyHistory key = byName.computeIfAbsent(MicroOperation.key(part), this::addKey);
                 List<Access> accesses = key.accesses();
                 if (accesses.isEmpty() || accesses.get(accesses.size() - 1).node != node) {
                     accesses.add(new Access(node, transaction));
@@ -85,8 +85,8 @@ final class Transactions {
         return null;
     }
 
-    private Key addKey(Object name) {
-        keys.add(new Key(keys.size(), name, new ArrayList<>(), new LinkedHashMap<>()));
+    private KeyHistory addKey(Object name) {
+        keys.add(new KeyHistory(keys.size(), name, new ArrayList<>(), new LinkedHashMap<>()));
         return keys.get(keys.size() - 1);
     }
 
@@ -113,7 +113,7 @@ final class Transactions {
     }
 
     /** Notes that an access saw a value, which some transaction must have written. */
-    Anomaly observe(Key key, Access reader, Object value) {
+    Anomaly observe(KeyHistory key, Access reader, Object value) {
         Access writer = key.writers().get(value);
         if (writer != null) {
             observed.set(writer.node);
@@ -136,7 +136,7 @@ final class Transactions {
     }
 
     /** Checks the newest value that an access saw from outside, which has a writer. */
-    static Anomaly checkNewest(Key key, Access reader, Object value) {
+    static Anomaly checkNewest(KeyHistory key, Access reader, Object value) {
         Access writer = key.writers().get(value);
         String saw = reader + " read " + value(value) + " from " + key;
         if (writer.equals(reader)) {
@@ -173,7 +173,7 @@ final class Transactions {
                 needsRealTime = true;
                 continue;
             }
-            Key key = keys.get(step.key());
+            KeyHistory key = keys.get(step.key());
             Access first = key.accessOf(step.before());
             Access second = key.accessOf(step.after());
             needsRealTime |= step.kind() != Kind.WR && isByRealTime.test(first, second);

@@ -8,7 +8,7 @@ import dev.seaworthy.checker.Dependency.Kind;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Outcome;
-import dev.seaworthy.checker.anomaly.Transactions.Key;
+import dev.seaworthy.checker.anomaly.Transactions.KeyHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -97,7 +97,7 @@ public final class VersionOrder {
         // The first round has only the dependencies that are easy to follow.
         for (int round = 0; round < 2 && anomaly == null; round++) {
             DependencyGraph graph = new DependencyGraph(operations);
-            for (Key key : order.transactions.keys) {
+            for (KeyHistory key : order.transactions.keys) {
                 order.addDependencies(key, graph, round > 0);
             }
             anomaly =
@@ -116,7 +116,7 @@ public final class VersionOrder {
     }
 
     private Anomaly checkReads() {
-        for (Key key : transactions.keys) {
+        for (KeyHistory key : transactions.keys) {
             Map<Object, List<Access>> byValue = new LinkedHashMap<>();
             readers.put(key.name(), byValue);
             for (Access reader : key.accesses()) {
@@ -136,7 +136,7 @@ public final class VersionOrder {
         return null;
     }
 
-    private void addDependencies(Key key, DependencyGraph graph, boolean byReaders) {
+    private void addDependencies(KeyHistory key, DependencyGraph graph, boolean byReaders) {
         List<Chain> all = new ArrayList<>(List.of(follow(key, null)));
         for (Access access : key.accesses()) {
             if (access.read == null && !access.written.isEmpty() && transactions.tookEffect(access.node)) {
@@ -158,7 +158,7 @@ public final class VersionOrder {
         orderChains(key, all, graph, byReaders);
     }
 
-    private Chain follow(Key key, Access head) {
+    private Chain follow(KeyHistory key, Access head) {
         Chain chain = new Chain(head);
         if (head != null) {
             chain.add(head);
@@ -176,7 +176,7 @@ public final class VersionOrder {
     }
 
     /** @param all in the order in which they had begun */
-    private static void orderChains(Key key, List<Chain> all, DependencyGraph graph, boolean byReaders) {
+    private static void orderChains(KeyHistory key, List<Chain> all, DependencyGraph graph, boolean byReaders) {
         // By time, the junction that follows the members of all chains that had begun then.
         TreeMap<Long, Integer> begun = new TreeMap<>();
         int junction = -1;
@@ -200,7 +200,7 @@ public final class VersionOrder {
         }
     }
 
-    private static void precede(Key key, Chain chain, int node, DependencyGraph graph) {
+    private static void precede(KeyHistory key, Chain chain, int node, DependencyGraph graph) {
         chain.members.forEach(it -> graph.add(it.node, node, it.written.isEmpty() ? Kind.RW : Kind.WW, key.number()));
     }
 
@@ -208,7 +208,7 @@ public final class VersionOrder {
         return after.read == null && chains.get(before).head != null;
     }
 
-    private String reason(Key key, Access before, Access after, Kind kind) {
+    private String reason(KeyHistory key, Access before, Access after, Kind kind) {
         if (kind == Kind.WR) {
             return after + " read " + value(after.read) + " from " + key + ", which " + before + " wrote";
         }
@@ -232,7 +232,7 @@ public final class VersionOrder {
     /** The transactions that took effect. One of unknown outcome did so before the first of its readers completed. */
     private List<Operation> effective() {
         List<Operation> all = new ArrayList<>(transactions.operations);
-        for (Key key : transactions.keys) {
+        for (KeyHistory key : transactions.keys) {
             for (Access reader : key.accesses()) {
                 Access writer = reader.read == null ? null : key.writers().get(reader.read);
                 if (writer != null && writer.transaction.isInfo()) {
