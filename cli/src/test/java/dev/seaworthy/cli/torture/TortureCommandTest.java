@@ -64,8 +64,8 @@ class TortureCommandTest {
 
     @Test
     void listAppendFindsTransactionsThatReadAStaleState() throws Exception {
-        String arguments = "torture --nodes 3 --clients 1 --time 15s --faults partition --seed 3 --workloads appends"
-                + " --election-timeout 1s --zoo read-only-transaction-stale --json";
+        String arguments = "torture --nodes 3 --clients 1 --time 20s --faults partition --seed 3 --workloads appends"
+                + " --election-timeout 500ms --zoo read-only-transaction-stale --json";
         JsonNode result = Shell.run(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--out", home.toString()))
                         .toArray(String[]::new))
                 .expect(ExitCode.FOUND)

@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
+import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,6 +45,12 @@ final class AppendWorkload implements Workload {
 
     /** This client no longer reads the lists before this one. */
     private volatile long firstList;
+
+    /**
+     * Gets the writes until one fails; null then. With a random node for each, all clients would soon wait for one that
+     * is cut off, and nothing would be committed for a read to miss.
+     */
+    private KvClient writeTarget;
 
     AppendWorkload(Connections cluster, Shared shared, ViolationCollector findings) {
         this.cluster = cluster;
@@ -123,7 +130,8 @@ final class AppendWorkload implements Workload {
                             .setKey(copyFromUtf8("list/"))
                             .setRangeEnd(copyFromUtf8(prefixOf(inUse)))));
         }
-        TxnResponse response = cluster.any().callMutating(KVGrpc.getTxnMethod(), request.build());
+        TxnResponse response =
+                writes ? write(request.build()) : cluster.any().callMutating(KVGrpc.getTxnMethod(), request.build());
         List<List<Object>> answer = new ArrayList<>(parts);
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i).get(0).equals(READ)) {
@@ -133,6 +141,14 @@ final class AppendWorkload implements Workload {
             }
         }
         return answer;
+    }
+
+    private TxnResponse write(TxnRequest request) {
+        KvClient target = writeTarget == null ? cluster.any() : writeTarget;
+        writeTarget = null;
+        TxnResponse response = target.callMutating(KVGrpc.getTxnMethod(), request);
+        writeTarget = target;
+        return response;
     }
 
     private static String prefixOf(long list) {
