@@ -23,6 +23,8 @@ public interface Scan<K, V> {
 
     /**
      * For records, the keys whose first components equal these values. For strings, the keys that start with this one.
+     *
+     * @throws IllegalArgumentException if the values do not fit the table's key
      */
     Scan<K, V> prefix(Object... leading);
 

@@ -75,7 +75,8 @@ public final class Service<S> {
 
     /**
      * The same service with its own budget for the write buffers of all its replicas on disk, which are outside the
-     * heap. By default, all services of a process share 192 MiB.
+     * heap. By default, all services of a process share 192 MiB. Each call creates a budget, so keep the result for all
+     * groups.
      *
      * @throws IllegalArgumentException if it is less than 1 MiB
      */

@@ -58,21 +58,30 @@ public final class ServiceClient<S> {
      * Begins a call. The future fails with what the blocking call would throw; cancelling it does not withdraw the
      * call.
      *
-     * @throws IllegalArgumentException unless the function only returns the result of one method
+     * <p>The function only names the call: it runs once, at once, and gets a placeholder for the result. Use the real
+     * result in {@code thenApply}. A function such as {@code it -> it.isOpen() && other} cannot be told from one that
+     * returns the result.
+     *
+     * @throws IllegalArgumentException if the function does not call exactly one method, or returns something else
      */
     @SuppressWarnings("unchecked") // the function returns what its method does
     public <R> CompletableFuture<R> callAsync(ServiceCall<S, R> call) {
         return (CompletableFuture<R>) caller.send(InvocationRecorder.recordCall(type, call));
     }
 
-    /** The same for a method without a result. */
+    /**
+     * The same for a method without a result.
+     *
+     * @throws IllegalArgumentException unless the function calls one method, and that is {@code void}
+     */
     public CompletableFuture<Void> runAsync(ServiceAction<S> call) {
-        return caller.send(InvocationRecorder.recordAction(type, call)).thenAccept(result -> {});
+        return caller.send(InvocationRecorder.recordVoidCall(type, call)).thenAccept(result -> {});
     }
 
     /**
      * A view whose queries go to the nearest replica, and need no leader if that has reached the {@link #position}.
-     * They reflect all that this client and its views have written or read, but may lack the commands of others.
+     * They reflect all that this client and its views have written or read, but may lack the commands of others, even
+     * those whose events it has received.
      */
     public ServiceClient<S> nearest() {
         return new ServiceClient<>(

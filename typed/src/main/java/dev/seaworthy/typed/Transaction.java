@@ -13,7 +13,8 @@ import java.util.UUID;
  *
  * <p>Values are copied in both directions, collections that were read are unmodifiable, and nothing may be null. A key
  * takes at most 8 KiB, a value 16 MiB, and all effects of a call 64 MiB; beyond that, the call is refused. A failed
- * read or write ends the call, even if the rules catch it.
+ * read or write ends the call, even if the rules catch it. Like any undeclared exception, an
+ * {@link IllegalArgumentException} that leaves a command halts every replica.
  *
  * <p>Valid only during its call, on its thread. Not for users to implement: later releases may add methods.
  */
@@ -30,7 +31,7 @@ public interface Transaction {
     /** All rows, in ascending order of their keys. */
     <K, V> Scan<K, V> scan(Table<K, V> table);
 
-    /** Inserts or replaces a row, and returns the new value. */
+    /** Inserts or replaces a row, and returns the argument. Has no effect before the table's {@code since} version. */
     <K, V> V put(Table<K, V> table, K key, V value);
 
     /** Removes a row, and returns whether there was one. */
@@ -48,13 +49,20 @@ public interface Transaction {
     /**
      * A random number from 0 to below a positive bound. Like all random values here, it is predictable, so let clients
      * generate secrets.
+     *
+     * @throws IllegalArgumentException if the bound is not positive
      */
     int randomInt(int bound);
 
     /** A random UUID of version 4. */
     UUID randomUuid();
 
-    /** A random element of a collection, which must have one. The choice depends on its order. */
+    /**
+     * A random element of a collection. The choice depends on its order, so pass no hash set and no {@code Set.of}. The
+     * sets of arguments and tables are sorted.
+     *
+     * @throws IllegalArgumentException if it is empty
+     */
     <T> T oneOf(Collection<T> choices);
 
     /**
@@ -62,6 +70,7 @@ public interface Transaction {
      * with the same id.
      *
      * @param service the interface of this service
+     * @throws IllegalArgumentException unless the function makes exactly one such call
      */
     <S> void schedule(String timerId, Duration delay, Class<S> service, ServiceAction<S> call);
 
@@ -71,7 +80,7 @@ public interface Transaction {
     /** Whether a timer is pending. */
     boolean isScheduled(String timerId);
 
-    /** Publishes an event to the subscribers of a topic. */
+    /** Publishes an event to the subscribers of a topic. Has no effect before the topic's {@code since} version. */
     <E> void publish(Topic<E> topic, E event);
 
     /**

@@ -4,9 +4,11 @@ import static dev.seaworthy.typed.Sandbox.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.StateMachineException;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ServiceClientTest {
@@ -83,6 +85,90 @@ class ServiceClientTest {
         assertFails("thenApply", () -> client.callAsync(it -> 2 * it.total()).join());
         assertFails("made 2", () -> client.runAsync(it -> it.add(it.total())).join());
         assertEquals(List.of(), driver.commands);
+    }
+
+    @Test
+    void actionThatDependsOnAResultIsRefused() {
+        assertFails(
+                "callAsync",
+                () -> client.runAsync(it -> {
+                            if (it.total() > 0) {
+                                it.add(-1);
+                            }
+                        })
+                        .join());
+    }
+
+    static final class CodedException extends Exception {
+        final String code;
+
+        CodedException(String message) {
+            this(message, "unknown");
+        }
+
+        CodedException(String message, String code) {
+            super(message);
+            this.code = code;
+        }
+    }
+
+    interface Gate {
+        void open() throws CodedException;
+    }
+
+    record ClosedGate(Transaction tx) implements Gate {
+        @Override
+        public void open() throws CodedException {
+            throw new CodedException("it is closed", "E17");
+        }
+    }
+
+    @Test
+    void fieldOfAnErrorArrivesEvenIfItsConstructorTakesTheMessage() {
+        Driver closed = new Driver(Service.of(Gate.class, ClosedGate::new).inMemory());
+        Gate gate = ServiceClient.of(Gate.class, closed).blocking();
+
+        assertEquals("E17", assertThrows(CodedException.class, gate::open).code);
+    }
+
+    interface OldSeats {
+        record OldSeat(int row) {}
+
+        @Query
+        Set<OldSeat> free();
+    }
+
+    @Version(2)
+    interface Seats {
+        record Seat(int row, @Since(2) int column) {}
+
+        void reset();
+
+        @Query
+        Set<Seat> free();
+    }
+
+    record TwoSeats(Transaction tx) implements Seats {
+        @Override
+        public void reset() {}
+
+        @Override
+        public Set<Seat> free() {
+            return Set.of(new Seat(1, 1), new Seat(1, 2));
+        }
+    }
+
+    @Test
+    void olderClientDoesNotMergeElementsThatDifferOnlyInANewComponent() {
+        Driver upgraded = new Driver(Service.of(Seats.class, TwoSeats::new).inMemory());
+        upgraded.clusterVersion = 2;
+        Seats seats = ServiceClient.of(Seats.class, upgraded).blocking();
+        seats.reset();
+        assertEquals(2, seats.free().size());
+
+        OldSeats old = ServiceClient.of(OldSeats.class, upgraded).blocking();
+        String message = assertThrows(CallFailedException.class, old::free).getMessage();
+        assertTrue(message.contains("current interface"), message);
     }
 
     @Test

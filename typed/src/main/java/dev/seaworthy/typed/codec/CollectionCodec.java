@@ -76,9 +76,11 @@ record CollectionCodec(Class<?> type, Codec elements, Codec values) implements C
         Map<Object, Object> map =
                 elements.hasNaturalOrder() ? new TreeMap<>() : sortedByJson(() -> new Encoder(version));
         while (!in.next().isAt(JsonToken.END_ARRAY)) {
-            map.put(
-                    in.read(ELEMENT, elements),
-                    values == null ? true : in.next().read(VALUE, values));
+            Object key = in.read(ELEMENT, elements);
+            Object replaced = map.put(key, values == null ? true : in.next().read(VALUE, values));
+            if (replaced != null && version == Decoder.ANY_VERSION) {
+                throw new InvalidValueException("has elements that differ only in a newer component");
+            }
         }
         return values == null ? Collections.unmodifiableSet(map.keySet()) : Collections.unmodifiableMap(map);
     }

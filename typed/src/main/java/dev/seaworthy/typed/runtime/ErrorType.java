@@ -76,7 +76,15 @@ record ErrorType(Class<?> type, Constructor<?> constructor, Field field, Codec c
     }
 
     Exception create(Object content) {
-        return construct(field == null ? argumentFor((String) content) : content);
+        if (field == null) {
+            return construct(argumentFor((String) content));
+        }
+        Exception error = construct(content);
+        // A constructor with a parameter of the field's type may take something else, such as the message.
+        return Reflection.call(() -> {
+            field.set(error, content);
+            return error;
+        });
     }
 
     /** A constructor such as {@code super("no account " + name)} must not add its text a second time. */

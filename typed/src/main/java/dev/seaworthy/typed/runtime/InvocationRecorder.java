@@ -34,6 +34,16 @@ public final class InvocationRecorder {
         return invocation;
     }
 
+    /** @throws IllegalArgumentException if the method has a result, on which the function could have branched */
+    public static <S> Invocation recordVoidCall(Class<S> type, ServiceAction<S> action) {
+        Invocation invocation = recordAction(type, action);
+        if (invocation.method().method().getReturnType() != void.class) {
+            throw new IllegalArgumentException(
+                    invocation.method().name() + " has a result: use callAsync, and thenApply on its future");
+        }
+        return invocation;
+    }
+
     /** @throws IllegalArgumentException if the function breaks the rule */
     public static <S> Invocation recordAction(Class<S> type, ServiceAction<S> action) {
         List<Invocation> calls = new ArrayList<>(1);
