@@ -53,6 +53,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @Tag("e2e")
 class OpsTest {
+    private static final List<String> GAUGES_NAMED_TOTAL = List.of(
+            "etcd_debugging_mvcc_keys_total",
+            "etcd_debugging_mvcc_watch_stream_total",
+            "etcd_debugging_mvcc_watcher_total",
+            "etcd_server_proposals_applied_total",
+            "etcd_server_proposals_committed_total");
+
     private static final int PUTS = 20;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -264,7 +271,7 @@ class OpsTest {
     }
 
     @Test
-    void promtoolFindsNothingWrong() throws Exception {
+    void promtoolObjectsOnlyToNamesThatEtcdHasChosen() throws Exception {
         assumeTrue(isInstalled("promtool"), "promtool is not on the PATH: Debian's package prometheus has it");
         long leader = servers.awaitLeader();
         awaitReady(leader);
@@ -275,8 +282,21 @@ class OpsTest {
             in.write(get(leader, "/metrics").body().getBytes(StandardCharsets.UTF_8));
         }
         String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals("", said);
-        assertEquals(0, promtool.waitFor());
+        assertEquals(
+                GAUGES_NAMED_TOTAL.stream()
+                        .map(name -> name + " non-counter metrics should not have \"_total\" suffix")
+                        .toList(),
+                said.lines().toList());
+    }
+
+    @Test
+    void currentValuesAreGaugesEvenIfTheirNamesEndInTotal() throws Exception {
+        long leader = servers.awaitLeader();
+        awaitReady(leader);
+
+        assertEquals(
+                Set.copyOf(GAUGES_NAMED_TOTAL),
+                names("^# TYPE (\\w+_total) gauge", get(leader, "/metrics").body()));
     }
 
     @Test

@@ -237,7 +237,8 @@ class StateMachineClientTest {
                     .lines()
                     .filter(it -> it.matches("# TYPE (etcd|seaworthy)_.*"))
                     .toList()) {
-                assertTrue(names.contains(line.split(" ")[2].replaceFirst("_total$", "")), line);
+                String name = line.split(" ")[2];
+                assertTrue(names.contains(line.endsWith(" counter") ? name.replaceFirst("_total$", "") : name), line);
             }
         }
     }

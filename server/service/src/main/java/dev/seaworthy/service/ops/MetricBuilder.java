@@ -62,6 +62,20 @@ final class MetricBuilder {
         return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
     }
 
+    /**
+     * Adds a gauge whose name in etcd ends in {@code _total}.
+     *
+     * @param name without that suffix
+     */
+    MetricBuilder totalGauge(String name, String help, long value) {
+        try {
+            return gauge(name + "_total", help, value);
+        } catch (IllegalArgumentException reservedSuffix) {
+            // An application may pin an older Prometheus client, which allows this suffix only for counters.
+            return counter(name, help, value);
+        }
+    }
+
     /** @param name without the suffix {@code _total}, which is added on output */
     MetricBuilder counter(String name, String help, long value) {
         all.add(CounterSnapshot.builder()

@@ -79,10 +79,9 @@ final class MetricsExporter implements AutoCloseable {
                 .gauge("seaworthy_kv_keys", "Number of keys.", store.size())
                 .gauge("etcd_debugging_mvcc_current_revision", "The store's current revision.", store.revision())
                 .gauge("etcd_debugging_mvcc_compact_revision", "The last compacted revision.", store.compacted())
-                // etcd's names for these three end in _total, which the library allows to counters only.
-                .counter("etcd_debugging_mvcc_keys", "Number of keys.", store.size())
-                .counter("etcd_debugging_mvcc_watcher", "Number of watches at this member.", meters.watches())
-                .counter(
+                .totalGauge("etcd_debugging_mvcc_keys", "Number of keys.", store.size())
+                .totalGauge("etcd_debugging_mvcc_watcher", "Number of watches at this member.", meters.watches())
+                .totalGauge(
                         "etcd_debugging_mvcc_watch_stream",
                         "Number of streams of watches at this member.",
                         meters.watchStreams())

@@ -41,13 +41,13 @@ final class NodeMetrics {
                         "etcd_server_is_learner",
                         "Whether this member is a learner.",
                         replica.configuration().learners().contains(replica.self()))
-                .counter(
+                .totalGauge(
                         "etcd_server_proposals_committed",
-                        "Index of the last entry that this member knows to be committed. A gauge in etcd.",
+                        "Index of the last entry that this member knows to be committed.",
                         replica.commitIndex())
-                .counter(
+                .totalGauge(
                         "etcd_server_proposals_applied",
-                        "Index of the last entry applied to this member's store. A gauge in etcd.",
+                        "Index of the last entry applied to this member's store.",
                         now.appliedIndex())
                 .gauge(
                         "etcd_server_proposals_pending",
