@@ -73,7 +73,7 @@ class ScenarioRunTest {
         assertTrue(crashes > 50, "crashes: " + crashes);
     }
 
-    /** Each of these scenarios once revealed a bug; see {@code found-bugs.md} and the track record. */
+    /** Each of these scenarios once revealed a bug; see {@code found-bugs.md}. */
     @Tag("slow")
     @TestFactory
     Stream<DynamicTest> scenariosThatFoundBugsStayClean() throws IOException {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "options",
         hidden = true,
-        description = "Print the reference page of the options of 'seaworthy node' and 'seaworthy init', in Markdown.")
+        description = "Print the reference page of the options of 'seaworthy node', in Markdown.")
 public final class OptionsCommand implements Runnable {
     @Spec
     private CommandSpec spec;

@@ -44,7 +44,6 @@ final class PageCommandRunner implements AutoCloseable {
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("cluster --demo", "ClusterCommandTest"),
             Map.entry("torture --time 60s --nodes 5 --seed 4", "TortureCommandTest"),
-            Map.entry("torture --zoo read-without-quorum --faults pause,partition", "TortureCommandTest"),
             Map.entry(
                     "campaign --master spark://spark.example:7077 --seeds 1..1000000 --out night", "SparkClusterTest"),
             // They need an etcd.

@@ -10,6 +10,12 @@
  * When a host falls silent or restarts, its followers' election timeouts run from its last bundle, so failover takes as
  * long as with a heartbeat per group. Only liveness depends on any of this.
  *
+ * <p>A quiet leader wakes for a request, for any message but a reply, a disk notice or a latency probe, when it lacks a
+ * reachable quorum, and when a member's host returns, restarts or has found it silent.
+ *
+ * <p><b>Identity.</b> The id of a replica is the version of the catalog that assigned it. It takes the place of the
+ * disk id, so a later replica on the same host is another member.
+ *
  * <p><b>Life cycle.</b> The {@linkplain dev.seaworthy.engine.catalog catalog} says which replicas should exist. Each
  * host creates and removes its own accordingly ({@code Reconciler}), and a group's leader changes its configuration
  * accordingly ({@code GroupMover}). Groups serve while the catalog has no leader.

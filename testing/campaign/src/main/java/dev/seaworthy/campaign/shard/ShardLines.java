@@ -15,7 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The lines of a shard's file, each one JSON object; {@code docs/testers/cli.md} lists their fields. */
+/**
+ * The lines of a shard's file, each one JSON object. Their fields are stable.
+ *
+ * <p>The first has {@code format}, {@code code} (the commit, plus a digest of the classes if the sources differ from
+ * it), {@code options}, {@code from}, {@code to}, {@code chunk}, {@code shard} (from 1) and {@code shards}.
+ *
+ * <p>Every other is a chunk: {@code from}, {@code to}, {@code seeds}, {@code events}, {@code virtualNanos},
+ * {@code elections}, {@code commits}, {@code operations}, {@code unknownOperations}, {@code hash}, {@code violations},
+ * {@code wallNanos}, {@code busyNanos}, {@code faults}, {@code probes}, {@code cases}, and {@code findings}, each with
+ * {@code seed}, {@code property}, {@code story} and {@code atNanos}.
+ */
 public final class ShardLines {
     /** The form this code reads and writes. */
     static final int FORMAT = 1;
