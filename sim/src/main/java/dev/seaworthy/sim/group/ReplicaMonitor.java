@@ -434,6 +434,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     void onInjectedFailure() {
         hasThrown = true;
-        world.disturbances().onReplicaFault();
+        group.service.model.onReplicaFault();
     }
 }

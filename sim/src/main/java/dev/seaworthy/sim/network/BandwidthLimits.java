@@ -8,8 +8,6 @@ final class BandwidthLimits {
     /** The result for a message that the link drops. */
     static final long DROPPED = -1;
 
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
-
     private final int endpoints;
     private final long[] busyUntilNanos;
 
@@ -33,7 +31,7 @@ final class BandwidthLimits {
             if (begin - nowNanos > storm.delayMaxNanos()) {
                 return DROPPED;
             }
-            busyUntilNanos[link] = begin + bytes * NANOS_PER_SECOND / storm.bytesPerSecond();
+            busyUntilNanos[link] = begin + storm.transmissionNanos(bytes);
             at = Math.max(at, busyUntilNanos[link]);
         }
         return at;

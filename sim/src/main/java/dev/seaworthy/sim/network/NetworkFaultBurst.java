@@ -23,6 +23,7 @@ record NetworkFaultBurst(
     private static final long SHARE = 1;
     private static final long STRENGTH = 2;
 
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final int SHARE_MIN_PPM = 50_000;
     private static final int SHARE_MAX_PPM = 600_000;
     private static final int DELAYED_MIN_PPM = 200_000;
@@ -63,6 +64,11 @@ record NetworkFaultBurst(
                 STRENGTH,
                 0);
         return new NetworkFaultBurst(fault.id(), fault.kind(), node, endNanos, ppm, delayMaxNanos, 0);
+    }
+
+    /** How long a bandwidth-limited link needs for so many bytes. */
+    long transmissionNanos(long bytes) {
+        return bytes * NANOS_PER_SECOND / bytesPerSecond;
     }
 
     boolean affects(int from, int to) {

@@ -161,15 +161,13 @@ public final class SimNetwork {
         return storms.stream().anyMatch(it -> it.kind() == FaultKind.DELAY && it.affects(from, to));
     }
 
-    /** The lowest bandwidth that a fault of this node leaves its links; {@link Long#MAX_VALUE} without such a fault. */
-    public long bytesPerSecond(int node) {
-        long lowest = Long.MAX_VALUE;
-        for (NetworkFaultBurst storm : storms) {
-            if (storm.kind() == FaultKind.BANDWIDTH && storm.node() == node) {
-                lowest = Math.min(lowest, storm.bytesPerSecond());
-            }
-        }
-        return lowest;
+    /** How long so many bytes need at the bandwidth that a fault of this node leaves its links; 0 without one. */
+    public long transmissionNanos(int node, long bytes) {
+        return storms.stream()
+                .filter(it -> it.kind() == FaultKind.BANDWIDTH && it.node() == node)
+                .mapToLong(it -> it.transmissionNanos(bytes))
+                .max()
+                .orElse(0);
     }
 
     /** When a link takes its next message without queuing it; may be in the past. */

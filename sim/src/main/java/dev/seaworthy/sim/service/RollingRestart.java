@@ -67,7 +67,8 @@ public final class RollingRestart {
         if (next == null || world.now() >= world.scenario().healNanos()) {
             return;
         }
-        long disturbances = world.disturbances().countWithReplicaFaults();
+        long disturbances = world.disturbances().count();
+        long probedNanos = world.now();
         List<Integer> probed = List.copyOf(unconfirmed);
         if (unconfirmed.stream().allMatch(this::isReady)) {
             for (int node : probed) {
@@ -82,7 +83,8 @@ public final class RollingRestart {
                 // A fault that began before the probes may stop its process only now.
                 restart(
                         next,
-                        disturbances == world.disturbances().countWithReplicaFaults()
+                        probedNanos,
+                        disturbances == world.disturbances().count()
                                 && probed.stream().allMatch(it -> processes.health(it) != null));
             }
             poll();
@@ -94,9 +96,10 @@ public final class RollingRestart {
         return health != null && HealthOracle.trouble(health).isEmpty();
     }
 
-    private void restart(int node, boolean areProbesCurrent) {
+    private void restart(int node, long probedNanos, boolean areProbesCurrent) {
         world.emit(() -> new OperatorEvent.Asked(node, "to restart, because all are ready"));
-        committed.forEach(before -> check(before, node, areProbesCurrent));
+        committed.forEach(before ->
+                check(before, node, areProbesCurrent && !before.group().hasHadReplicaFaultSince(probedNanos)));
         committed = processes.groups().stream()
                 .filter(group -> group.replicas().oracles().committedConfiguration().voters().stream()
                         .allMatch(group::runs))

@@ -4,7 +4,6 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Replica;
-import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -42,9 +41,6 @@ public final class ServiceModel {
 
     /** A database with tiny batches may need a job for each entry, so it must do this many in an election timeout. */
     private static final int DATABASE_JOBS_MIN = 100;
-
-    /** About what the frame of an entry takes besides its payload. */
-    private static final long FRAME_OVERHEAD_BYTES = 100;
 
     /** A leader with these faults may stay, and then has to let the others serve. */
     private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
@@ -90,6 +86,8 @@ public final class ServiceModel {
 
     /** Until when calls may end that a leader with a {@linkplain #DELAYING delaying} fault has served. */
     private long delayedUntilNanos;
+
+    private long replicaFaultNanos = Long.MIN_VALUE;
 
     /** The leader's last index at the last check, and at the one before. */
     private long lastIndex;
@@ -281,6 +279,29 @@ public final class ServiceModel {
         updateMajority();
     }
 
+    /**
+     * A client sends commands of this total size at once. If they alone need longer than a heartbeat at the bandwidth
+     * that a fault leaves the leader, it is much slower than the others, and has the time of an election to be
+     * replaced. No bound on a call could hold: the size is arbitrary, and followers measure for four timeouts.
+     */
+    public void onBurst(long bytes) {
+        int leader = leader();
+        if (leader != 0
+                && world.network().transmissionNanos(leader, bytes)
+                        > world.scenario().limits().heartbeatNanos()) {
+            close(Disturbances.ALL);
+        }
+    }
+
+    /** An injected fault strikes one replica of a host. The machine stays healthy for its other groups. */
+    public void onReplicaFault() {
+        replicaFaultNanos = world.now();
+    }
+
+    boolean hasHadReplicaFaultSince(long nanos) {
+        return replicaFaultNanos >= nanos;
+    }
+
     /** The network has lost a frame. */
     public void onFrameLost(int from, int to) {
         lostNanos[to] = from == leader() ? world.now() : lostNanos[to];
@@ -289,9 +310,6 @@ public final class ServiceModel {
     /** Opens windows, and judges the obligations that members and hosts share. Called twice per progress unit. */
     public void check() {
         int leader = leader();
-        if (leader != 0 && loadExceedsBandwidth(leader)) {
-            close(Disturbances.ALL);
-        }
         boolean isLed = leader != 0 && isSteady(leader);
         if (isLed && leadsInSpiteOfDelays(leader)) {
             delayedUntilNanos = world.now() + TimeBound.RETRIES.nanos(world.scenario());
@@ -309,26 +327,6 @@ public final class ServiceModel {
         obligations.beginRound();
         elections.check();
         progress.check();
-    }
-
-    /**
-     * Whether the writes since the last check need more than the bandwidth that a fault leaves the leader. From then on
-     * it is not slightly but much slower than the others, and has the time of an election to be replaced.
-     */
-    private boolean loadExceedsBandwidth(int leader) {
-        long bytesPerSecond = world.network().bytesPerSecond(leader);
-        if (bytesPerSecond == Long.MAX_VALUE) {
-            return false;
-        }
-        GhostState ghost = replicas.oracles().ghost();
-        long bytes = 0;
-        for (long index = monitor.lastIndex(leader);
-                index > Math.max(lastIndex, ghost.logs().base(leader));
-                index--) {
-            bytes += FRAME_OVERHEAD_BYTES
-                    + ghost.tree().entry(ghost.logs().at(leader, index)).payload().length;
-        }
-        return bytes * 1e9 / bytesPerSecond > world.scenario().progressUnitNanos() / 2.0;
     }
 
     boolean follows(int node) {

@@ -30,8 +30,6 @@ public final class Disturbances {
 
     private final long[] healthyBeforeNanos;
 
-    private long replicaFaults;
-
     Disturbances(World world) {
         this.world = world;
         active = new long[world.scenario().nodes() + 1];
@@ -117,18 +115,6 @@ public final class Disturbances {
     /** The same for those that affect a machine. */
     public long count(int node) {
         return counts[node];
-    }
-
-    /**
-     * An injected fault strikes one replica of a host. The machine stays healthy, and owes its other groups service.
-     */
-    public void onReplicaFault() {
-        replicaFaults++;
-    }
-
-    /** Like {@link #count()}, with the faults of single replicas. */
-    public long countWithReplicaFaults() {
-        return count() + replicaFaults;
     }
 
     /** How long none has affected a machine. */

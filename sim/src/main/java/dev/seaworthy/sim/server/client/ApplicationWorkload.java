@@ -19,9 +19,11 @@ final class ApplicationWorkload {
             client.query(operation, operation.draws.percent(30), it -> operation.end(describe(it)));
         } else if (percentile < 36) {
             operation.begin(() -> BURST_COMMANDS + " commands for the application");
+            long bytes = 0;
             for (int left = BURST_COMMANDS; left > 0; left--) {
-                execute(operation, client);
+                bytes += execute(operation, client);
             }
+            operation.world.service().onBurst(bytes);
         } else {
             operation.begin(() -> "command for the application");
             execute(operation, client);
@@ -43,8 +45,8 @@ final class ApplicationWorkload {
         operation.after(operation.draws.logUniform(1 + operation.units(1) / 1000, operation.units(1)), action);
     }
 
-    /** The operation ends with the first outcome of any of its commands. */
-    private static void execute(Operation operation, CoreClient client) {
+    /** The operation ends with the first outcome of any of its commands. Returns the size of this one. */
+    private static int execute(Operation operation, CoreClient client) {
         byte[] command = operation.uniqueValue();
         boolean versioned = operation.world.spec().application() != null && operation.draws.percent(40);
         int version = versioned ? 2 + operation.draws.below(ApplicationSpec.NEWEST_VERSION) : 1;
@@ -54,6 +56,7 @@ final class ApplicationWorkload {
             }
             operation.end(describe(outcome));
         });
+        return command.length;
     }
 
     private static String describe(RequestOutcome outcome) {
