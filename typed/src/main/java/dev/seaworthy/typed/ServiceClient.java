@@ -59,8 +59,8 @@ public final class ServiceClient<S> {
      * call.
      *
      * <p>The function only names the call: it runs once, at once, and gets a placeholder for the result. Use the real
-     * result in {@code thenApply}. A function such as {@code it -> it.isOpen() && other} cannot be told from one that
-     * returns the result.
+     * result in {@code thenApply}. A function such as {@code it -> it.isOpen() || other} may be refused only at its
+     * second use.
      *
      * @throws IllegalArgumentException if the function does not call exactly one method, or returns something else
      */

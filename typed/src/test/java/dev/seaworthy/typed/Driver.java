@@ -56,9 +56,9 @@ final class Driver implements StateMachineHandle, CommandContext {
 
     private CommandContext nextEntry() {
         index++;
-        stamp = Objects.requireNonNullElse(leader, machine)
-                .stampSchema(clusterVersion)
-                .map(it -> new LeaderStamp(7, epochMillis, it));
+        stamp = Optional.of(Objects.requireNonNullElse(leader, machine))
+                .filter(it -> it.usesStamps(clusterVersion))
+                .map(it -> new LeaderStamp(7, epochMillis, it.stampSchema(clusterVersion)));
         return this;
     }
 

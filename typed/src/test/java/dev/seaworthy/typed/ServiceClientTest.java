@@ -38,6 +38,9 @@ class ServiceClientTest {
 
         @Query
         long total();
+
+        @Query
+        boolean isEmpty();
     }
 
     record Rules(Transaction tx) implements Till {
@@ -55,6 +58,11 @@ class ServiceClientTest {
         @Override
         public long total() {
             return tx.get(TOTAL, true).orElse(0L);
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return total() == 0;
         }
     }
 
@@ -85,6 +93,24 @@ class ServiceClientTest {
         assertFails("thenApply", () -> client.callAsync(it -> 2 * it.total()).join());
         assertFails("made 2", () -> client.runAsync(it -> it.add(it.total())).join());
         assertEquals(List.of(), driver.commands);
+    }
+
+    @Test
+    void functionThatCombinesBooleanResultsIsRefused() {
+        ServiceCall<Till, Boolean> either = it -> it.isEmpty() || it.total() > 5;
+        ServiceCall<Till, Boolean> plain = Till::isEmpty;
+
+        assertFails(
+                "made 2",
+                () -> client.callAsync(it -> it.isEmpty() && it.total() > 5).join());
+        assertFails(
+                "made 2",
+                () -> client.callAsync(either)
+                        .thenCombine(client.callAsync(either), Boolean::equals)
+                        .join());
+        assertEquals(
+                List.of(true, true),
+                List.of(client.callAsync(plain).join(), client.callAsync(plain).join()));
     }
 
     @Test

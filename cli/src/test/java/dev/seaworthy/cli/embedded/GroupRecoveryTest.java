@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
-import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.repair.GroupBackups;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.storage.DamagedStoreException;
@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -196,8 +195,8 @@ class GroupRecoveryTest {
     void programSavesAndRestoresGroups() throws Exception {
         start("own", 1, true);
         createWithOneCommand(7, 1L);
-        try (GroupBackups backups = new GroupBackups(
-                List.of(HostPort.parse(cluster.clientAddress(1))), Optional.empty(), Duration.ofSeconds(30))) {
+        try (GroupBackups backups =
+                new GroupBackups(ConnectOptions.of(cluster.clientAddress(1)).withTimeout(Duration.ofSeconds(30)))) {
             backups.saveAll(home.resolve("all"));
             cluster.execute(7, "add");
             backups.save(7, home.resolve("one"));

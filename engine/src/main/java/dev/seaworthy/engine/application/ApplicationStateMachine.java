@@ -222,7 +222,9 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
 
     @Override
     public Optional<String> stampSchema() {
-        return inner instanceof InMemoryStateMachine handler ? handler.stampSchema(view.version()) : Optional.empty();
+        return inner instanceof InMemoryStateMachine handler && handler.usesStamps(view.version())
+                ? Optional.of(handler.stampSchema(view.version()))
+                : Optional.empty();
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.seaworthy.engine.machine.LeaderStamp;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Implements {@link dev.seaworthy.engine.machine.CommandHandler#stampSchema}. */
+/** Implements {@link dev.seaworthy.engine.machine.CommandHandler#usesStamps}. */
 final class CommandStamper implements ReplicaExtension, ProposalStamper {
     private final HostedApplication application;
     private final CommandPrefix prefix;

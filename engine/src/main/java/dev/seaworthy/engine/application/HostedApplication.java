@@ -29,7 +29,7 @@ public interface HostedApplication extends StateMachine, DigestSource.Provider {
 
     ApplicationLimits limits();
 
-    /** See {@link dev.seaworthy.engine.machine.CommandHandler#stampSchema}. */
+    /** The schema of the next stamp; empty if the state machine uses no stamps. */
     Optional<String> stampSchema();
 
     /** The last entry whose schema only a snapshot can preserve for the next start; 0 if there is none. */

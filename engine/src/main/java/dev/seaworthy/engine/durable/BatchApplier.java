@@ -66,7 +66,8 @@ final class BatchApplier {
     }
 
     Optional<String> stampSchema() {
-        return machine.stampSchema(view.version());
+        int version = view.version();
+        return machine.usesStamps(version) ? Optional.of(machine.stampSchema(version)) : Optional.empty();
     }
 
     boolean isApplying() {

@@ -39,7 +39,7 @@ public interface CommandContext {
      */
     void publish(String topic, byte[] payload);
 
-    /** Empty unless the leader's state machine has {@linkplain CommandHandler#stampSchema asked for a stamp}. */
+    /** Empty unless the leader's state machine has {@linkplain CommandHandler#usesStamps asked for a stamp}. */
     default Optional<LeaderStamp> stamp() {
         return Optional.empty();
     }

@@ -1,7 +1,5 @@
 package dev.seaworthy.engine.machine;
 
-import java.util.Optional;
-
 /**
  * The logic of a replicated state machine. Implement {@link InMemoryStateMachine} or {@link DurableStateMachine}, which
  * also say on which threads it is called.
@@ -49,17 +47,22 @@ public interface CommandHandler {
     }
 
     /**
-     * Asks the leader to {@linkplain CommandContext#stamp stamp} its next entry with the term and the wall clock.
+     * Whether the leader {@linkplain CommandContext#stamp stamps} its entries with the term and the wall clock.
      * Releases before 0.5.0 skip such entries, so an existing cluster must begin with them in a new {@link #version}.
      *
      * <p>Called on the replica's thread, also during the calls of other threads, and after a database was closed. Must
      * neither block nor throw.
-     *
-     * @return nothing, the default, for no stamp. Otherwise its {@link LeaderStamp#schema}: a description of this
-     *     code's formats, of at most 256 KiB, or "" if the state already has it. A replica in memory takes a snapshot
-     *     after an entry with a schema, so that {@code restore} can refuse incompatible code at the next start
      */
-    default Optional<String> stampSchema(int clusterVersion) {
-        return Optional.empty();
+    default boolean usesStamps(int clusterVersion) {
+        return false;
+    }
+
+    /**
+     * The {@link LeaderStamp#schema} of the leader's next stamp: a description of this code's formats, of at most 256
+     * KiB, or "" if the state already has it. A replica in memory takes a snapshot after an entry with a schema, so
+     * that {@code restore} can refuse incompatible code at the next start. Called like {@link #usesStamps}.
+     */
+    default String stampSchema(int clusterVersion) {
+        return "";
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.client.ClientLoop;
+import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.LoginInterceptor;
@@ -79,6 +80,15 @@ public final class KvClient implements AutoCloseable {
             closeNetwork();
             throw e;
         }
+        loop = loopFor(List.copyOf(channels.entrySet()));
+    }
+
+    /** A client with the options of a {@link dev.seaworthy.client.SeaworthyClient}. */
+    public KvClient(ConnectOptions options) {
+        Optional<LoginInterceptor> login = options.user().map(LoginInterceptor::new);
+        endpoints = options.members().stream().map(HostPort::parse).distinct().toList();
+        timeout = options.timeout();
+        endpoints.forEach(it -> channels.put(it, GrpcEndpoints.connect(it, options.security(), login, network)));
         loop = loopFor(List.copyOf(channels.entrySet()));
     }
 

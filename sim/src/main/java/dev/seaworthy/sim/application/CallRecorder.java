@@ -68,7 +68,12 @@ public class CallRecorder implements CommandHandler {
     }
 
     @Override
-    public Optional<String> stampSchema(int clusterVersion) {
+    public boolean usesStamps(int clusterVersion) {
+        return handler.usesStamps(clusterVersion);
+    }
+
+    @Override
+    public String stampSchema(int clusterVersion) {
         return handler.stampSchema(clusterVersion);
     }
 

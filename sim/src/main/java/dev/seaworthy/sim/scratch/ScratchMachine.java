@@ -196,7 +196,9 @@ public final class ScratchMachine {
         @Override
         public Optional<LeaderStamp> stamp() {
             long epochMillis = MachineClock.START_EPOCH_MILLIS + timeNanos / 1_000_000;
-            return ((CommandHandler) machine).stampSchema(version()).map(it -> new LeaderStamp(1, epochMillis, it));
+            return Optional.of((CommandHandler) machine)
+                    .filter(it -> it.usesStamps(version()))
+                    .map(it -> new LeaderStamp(1, epochMillis, it.stampSchema(version())));
         }
     }
 }

@@ -9,7 +9,6 @@ import dev.seaworthy.typed.store.TableDatabase;
 import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A service with its tables in LevelDB. The changes of a batch stay on the heap until it is committed. */
@@ -56,7 +55,12 @@ public final class DiskMachine implements DurableStateMachine {
     }
 
     @Override
-    public Optional<String> stampSchema(int clusterVersion) {
+    public boolean usesStamps(int clusterVersion) {
+        return true;
+    }
+
+    @Override
+    public String stampSchema(int clusterVersion) {
         return dispatcher.schemas.toStamp(clusterVersion);
     }
 

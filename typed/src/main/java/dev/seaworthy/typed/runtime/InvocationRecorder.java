@@ -6,19 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Finds out which call a function names, by running it on a proxy. Stateless. */
+/** Finds out which call a function names, by running it on a proxy. Thread-safe. */
 public final class InvocationRecorder {
     /** Unlike zero, these are changed by arithmetic, which shows that a function has used its result. */
-    private static final Map<Class<?>, Object> PLACEHOLDERS = Map.of(
-            boolean.class,
-            false,
-            int.class,
-            -1_234_567_891,
-            long.class,
-            -1_234_567_891_234L,
-            double.class,
-            -1.234567891);
+    private static final Map<Class<?>, Object> PLACEHOLDERS =
+            Map.of(int.class, -1_234_567_891, long.class, -1_234_567_891_234L, double.class, -1.234567891);
+
+    /**
+     * By function, how often it has run. Its placeholder for a boolean alternates, because neither value exposes both
+     * {@code &&} and {@code ||}, and a second run would repeat the side effects of its arguments.
+     */
+    private static final ClassValue<AtomicInteger> USES = new ClassValue<>() {
+        @Override
+        protected AtomicInteger computeValue(Class<?> function) {
+            return new AtomicInteger();
+        }
+    };
 
     private static final String RULE = "the function must make exactly one call of the service, and not use its result";
 
@@ -27,8 +32,9 @@ public final class InvocationRecorder {
     /** @throws IllegalArgumentException if the function breaks the rule */
     public static <S> Invocation recordCall(Class<S> type, ServiceCall<S, ?> call) {
         Object[] returned = new Object[1];
-        Invocation invocation = recordAction(type, service -> returned[0] = call.on(service));
-        if (!Objects.equals(returned[0], placeholderOf(invocation))) {
+        boolean truth = USES.get(call.getClass()).getAndIncrement() % 2 == 0;
+        Invocation invocation = recordAction(type, service -> returned[0] = call.on(service), truth);
+        if (!Objects.equals(returned[0], placeholderOf(invocation, truth))) {
             throw new IllegalArgumentException(RULE + ": use thenApply on the future");
         }
         return invocation;
@@ -46,11 +52,15 @@ public final class InvocationRecorder {
 
     /** @throws IllegalArgumentException if the function breaks the rule */
     public static <S> Invocation recordAction(Class<S> type, ServiceAction<S> action) {
+        return recordAction(type, action, /* truth= */ true);
+    }
+
+    private static <S> Invocation recordAction(Class<S> type, ServiceAction<S> action, boolean truth) {
         List<Invocation> calls = new ArrayList<>(1);
         try {
             action.on(type.cast(Contract.of(type).proxy(invocation -> {
                 calls.add(invocation);
-                return placeholderOf(invocation);
+                return placeholderOf(invocation, truth);
             })));
         } catch (Exception e) {
             throw calls.isEmpty() && e instanceof RuntimeException ofArguments
@@ -63,7 +73,8 @@ public final class InvocationRecorder {
         return calls.get(0);
     }
 
-    private static Object placeholderOf(Invocation invocation) {
-        return PLACEHOLDERS.get(invocation.method().method().getReturnType());
+    private static Object placeholderOf(Invocation invocation, boolean truth) {
+        Class<?> result = invocation.method().method().getReturnType();
+        return result == boolean.class ? truth : PLACEHOLDERS.get(result);
     }
 }

@@ -8,7 +8,6 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** A service with its tables on the heap. A snapshot takes constant time, because the state is immutable. */
@@ -44,7 +43,12 @@ public final class MemoryMachine implements InMemoryStateMachine, Digested {
     }
 
     @Override
-    public Optional<String> stampSchema(int clusterVersion) {
+    public boolean usesStamps(int clusterVersion) {
+        return true;
+    }
+
+    @Override
+    public String stampSchema(int clusterVersion) {
         return dispatcher.schemas.toStamp(clusterVersion);
     }
 

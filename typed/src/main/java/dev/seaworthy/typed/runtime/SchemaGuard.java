@@ -24,8 +24,8 @@ final class SchemaGuard {
     }
 
     /** See {@link CommandHandler#stampSchema}. Thread-safe. */
-    Optional<String> toStamp(int clusterVersion) {
-        return Optional.of(currentVersion == clusterVersion ? "" : definition.schemaText);
+    String toStamp(int clusterVersion) {
+        return currentVersion == clusterVersion ? "" : definition.schemaText;
     }
 
     /** Stores a leader's schema, unless it conflicts: an incompatible member can lead before it has applied its log. */

@@ -7,6 +7,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Sockets;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpGateway;
+import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -56,6 +57,16 @@ public final class GrpcEndpoints {
                 .build();
     }
 
+    /** The same with gRPC's own form of certificates. */
+    public static ManagedChannel connect(
+            HostPort address, ChannelCredentials security, Optional<LoginInterceptor> login, EventLoopGroup threads) {
+        GrpcProviders.registerMissing();
+        NettyChannelBuilder builder =
+                configure(NettyChannelBuilder.forAddress(address.host(), address.port(), security));
+        login.ifPresent(builder::intercept);
+        return builder.eventLoopGroup(threads).channelType(Sockets.client()).build();
+    }
+
     private static NettyChannelBuilder builderFor(
             HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login) throws IOException {
         NettyChannelBuilder builder = channelTo(address, tls.isPresent() ? ClientTls.client(tls.get()) : null);
@@ -76,14 +87,17 @@ public final class GrpcEndpoints {
     /** @param tls null for plaintext */
     private static NettyChannelBuilder channelTo(HostPort address, SslContext tls) {
         GrpcProviders.registerMissing();
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port())
-                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
+        NettyChannelBuilder builder = configure(NettyChannelBuilder.forAddress(address.host(), address.port()));
+        return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
+    }
+
+    private static NettyChannelBuilder configure(NettyChannelBuilder builder) {
+        return builder.maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 // Otherwise a connection that has gone silent would be noticed after a quarter of an hour or more.
                 .keepAliveTime(CLIENT_PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(CLIENT_PING_SECONDS, TimeUnit.SECONDS);
-        // gRPC must not silently repeat a call that may have been executed.
-        builder.disableRetry();
-        return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
+                .keepAliveTimeout(CLIENT_PING_SECONDS, TimeUnit.SECONDS)
+                // gRPC must not silently repeat a call that may have been executed.
+                .disableRetry();
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.seaworthy.service.repair;
 
+import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.server.repair.GroupRestore;
@@ -49,14 +49,13 @@ public final class GroupBackups implements AutoCloseable {
     /**
      * Connects on the first use.
      *
-     * @param hosts the client addresses of all hosts
-     * @param tls the files of an administrator; empty for plain text
-     * @param timeout how long to wait for each answer
+     * @param options the client addresses of all hosts, the certificate of an administrator, and how long to wait for
+     *     each answer
      */
-    public GroupBackups(List<HostPort> hosts, Optional<TlsFiles> tls, Duration timeout) throws IOException {
-        this.hosts = List.copyOf(hosts);
-        this.timeout = timeout;
-        client = new KvClient(hosts, tls, timeout);
+    public GroupBackups(ConnectOptions options) {
+        hosts = options.members().stream().map(HostPort::parse).toList();
+        timeout = options.timeout();
+        client = new KvClient(options);
     }
 
     /**

@@ -153,7 +153,12 @@ final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
     }
 
     @Override
-    public Optional<String> stampSchema(int clusterVersion) {
+    public boolean usesStamps(int clusterVersion) {
+        return machine.usesStamps(clusterVersion);
+    }
+
+    @Override
+    public String stampSchema(int clusterVersion) {
         return machine.stampSchema(clusterVersion);
     }
 
