@@ -31,15 +31,7 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-kv</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-checker</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-sim</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
@@ -49,10 +41,6 @@
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-cli</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
             <groupId>org.hdrhistogram</groupId>

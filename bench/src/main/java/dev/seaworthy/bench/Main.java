@@ -1,12 +1,10 @@
 package dev.seaworthy.bench;
 
 import dev.seaworthy.bench.checker.CheckerBench;
-import dev.seaworthy.bench.groups.EmbeddedBench;
-import dev.seaworthy.bench.groups.GroupsBench;
+import dev.seaworthy.bench.embedded.EmbeddedBench;
 import dev.seaworthy.bench.node.LargeStoreBench;
 import dev.seaworthy.bench.node.NodeBench;
 import dev.seaworthy.bench.node.RestartBench;
-import dev.seaworthy.bench.node.WatchBench;
 import dev.seaworthy.bench.typed.TypedBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,12 +20,10 @@ import picocli.CommandLine.Spec;
         subcommands = {
             CheckerBench.class,
             EmbeddedBench.class,
-            GroupsBench.class,
             LargeStoreBench.class,
             NodeBench.class,
             RestartBench.class,
-            TypedBench.class,
-            WatchBench.class
+            TypedBench.class
         })
 public final class Main implements Runnable {
     @Spec

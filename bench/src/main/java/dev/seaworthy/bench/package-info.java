@@ -2,6 +2,6 @@
  * Benchmarks, each a subcommand of {@link dev.seaworthy.bench.Main}, such as {@code bench/run checker}.
  *
  * <p>Results depend on the machine, so only results of the same run should be compared. A benchmark that compares with
- * another system, such as Porcupine, runs it itself, and says so if it cannot.
+ * another system, such as etcd, runs it itself, and says so if it cannot.
  */
 package dev.seaworthy.bench;

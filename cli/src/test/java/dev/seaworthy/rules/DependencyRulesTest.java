@@ -63,7 +63,7 @@ class DependencyRulesTest {
             entry("spark", Set.of()),
             entry("fuzz", Set.of()),
             entry("peers", Set.of("bench")),
-            entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "typed", "cli")));
+            entry("bench", Set.of("engine", "storage", "checker", "node", "etcd", "typed", "cli")));
 
     /** What each package of the engine, with the packages below it, may use of the engine. */
     private static final Map<String, Set<String>> ENGINE = Map.ofEntries(

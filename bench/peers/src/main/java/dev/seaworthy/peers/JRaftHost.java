@@ -11,24 +11,22 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
-import dev.seaworthy.bench.groups.GroupEngine;
-import dev.seaworthy.bench.groups.HostAgent;
-import dev.seaworthy.bench.groups.PutState;
+import dev.seaworthy.bench.embedded.GroupEngine;
+import dev.seaworthy.bench.embedded.HostAgent;
+import dev.seaworthy.bench.embedded.PutState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** SOFAJRaft: all groups on one RPC server and shared timers, each with its log in RocksDB. It takes no snapshots. */
+/** SOFAJRaft: one group, with its log in RocksDB. It takes no snapshots. */
 public final class JRaftHost implements GroupEngine {
     /** Long enough that a busy machine causes no elections. */
     private static final int ELECTION_TIMEOUT_MILLIS = 3_000;
 
-    private final Place place;
-    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private final Node node;
 
     private static final class Machine extends StateMachineAdapter {
         private final PutState state = new PutState();
@@ -45,8 +43,25 @@ public final class JRaftHost implements GroupEngine {
         }
     }
 
-    private JRaftHost(Place place) {
-        this.place = place;
+    private JRaftHost(Place place) throws IOException {
+        List<PeerId> peers = place.ports().stream()
+                .map(port -> new PeerId("127.0.0.1", port))
+                .toList();
+        PeerId self = peers.get(place.index());
+        RpcServer server = RaftRpcServerFactory.createAndStartRaftRpcServer(self.getEndpoint());
+
+        Path directory = Files.createDirectories(place.directory());
+        NodeOptions options = new NodeOptions();
+        options.setFsm(new Machine());
+        options.setLogUri(directory.resolve("log").toString());
+        options.setRaftMetaUri(directory.resolve("meta").toString());
+        options.setInitialConf(new Configuration(peers));
+        options.setElectionTimeoutMs(ELECTION_TIMEOUT_MILLIS);
+        options.setSharedElectionTimer(true);
+        options.setSharedVoteTimer(true);
+        options.setSharedStepDownTimer(true);
+        options.setSharedTimerPool(true);
+        node = new RaftGroupService("group-1", self, options, server, true).start(false);
     }
 
     /** Runs a host; see {@link Place#of}. */
@@ -55,35 +70,12 @@ public final class JRaftHost implements GroupEngine {
     }
 
     @Override
-    public void createGroups(int count) throws IOException {
-        List<PeerId> peers = place.ports().stream()
-                .map(port -> new PeerId("127.0.0.1", port))
-                .toList();
-        PeerId self = peers.get(place.index());
-        RpcServer server = RaftRpcServerFactory.createAndStartRaftRpcServer(self.getEndpoint());
-        for (int group = 1; group <= count; group++) {
-            Path directory = Files.createDirectories(place.directory().resolve("group-" + group));
-            NodeOptions options = new NodeOptions();
-            options.setFsm(new Machine());
-            options.setLogUri(directory.resolve("log").toString());
-            options.setRaftMetaUri(directory.resolve("meta").toString());
-            options.setInitialConf(new Configuration(peers));
-            options.setElectionTimeoutMs(ELECTION_TIMEOUT_MILLIS);
-            options.setSharedElectionTimer(true);
-            options.setSharedVoteTimer(true);
-            options.setSharedStepDownTimer(true);
-            options.setSharedTimerPool(true);
-            nodes.add(new RaftGroupService("group-" + group, self, options, server, true).start(false));
-        }
+    public boolean leads() {
+        return node.isLeader();
     }
 
     @Override
-    public boolean leads(int group) {
-        return nodes.get(group - 1).isLeader();
-    }
-
-    @Override
-    public void put(int group, byte[] command, Consumer<Boolean> done) {
-        nodes.get(group - 1).apply(new Task(ByteBuffer.wrap(command), status -> done.accept(status.isOk())));
+    public void put(byte[] command, Consumer<Boolean> done) {
+        node.apply(new Task(ByteBuffer.wrap(command), status -> done.accept(status.isOk())));
     }
 }

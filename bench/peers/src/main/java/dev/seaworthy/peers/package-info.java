@@ -1,2 +1,2 @@
-/** Other Raft libraries as hosts for the benchmark of many groups. Each syncs its log, as it does by default. */
+/** SOFAJRaft in the benchmark of embedded engines. It syncs its log, as it does by default. */
 package dev.seaworthy.peers;

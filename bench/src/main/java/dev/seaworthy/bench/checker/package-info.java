@@ -1,5 +1,2 @@
-/**
- * Benchmarks of the checker: complete histories from files and from a generator, optionally compared with another
- * checker, and microbenchmarks of frequent operations.
- */
+/** The benchmark of the checker, and the generator of its histories. */
 package dev.seaworthy.bench.checker;

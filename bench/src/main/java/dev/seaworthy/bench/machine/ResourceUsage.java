@@ -14,14 +14,13 @@ import java.util.regex.Pattern;
  * @param cpuSeconds the CPU time, in user and kernel mode
  * @param compilingSeconds the part of it used by JIT compilers
  * @param writtenBytes the bytes written to disks
- * @param residentBytes the current resident memory; in a difference, that of the later reading
  */
-public record ResourceUsage(double cpuSeconds, double compilingSeconds, long writtenBytes, long residentBytes) {
+public record ResourceUsage(double cpuSeconds, double compilingSeconds, long writtenBytes) {
     /** The position of user time in {@code stat}, counted after the process name; system time follows. */
     private static final int USER_TIME = 11;
 
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler");
-    private static final int PAGE_BYTES = 4096;
+    private static final String WRITTEN = "write_bytes: ";
 
     /**
      * Reads the sum over all these processes.
@@ -29,22 +28,32 @@ public record ResourceUsage(double cpuSeconds, double compilingSeconds, long wri
      * @throws IOException if one of them has ended
      */
     public static ResourceUsage of(List<Long> processes) throws IOException {
-        ResourceUsage all = new ResourceUsage(0, 0, 0, 0);
+        ResourceUsage all = new ResourceUsage(0, 0, 0);
         for (long process : processes) {
             ResourceUsage one = of(Path.of("/proc", Long.toString(process)));
             all = new ResourceUsage(
                     all.cpuSeconds + one.cpuSeconds,
                     all.compilingSeconds + one.compilingSeconds,
-                    all.writtenBytes + one.writtenBytes,
-                    all.residentBytes + one.residentBytes);
+                    all.writtenBytes + one.writtenBytes);
         }
         return all;
     }
 
     private static ResourceUsage of(Path process) throws IOException {
-        long pages = Long.parseLong(Files.readString(process.resolve("statm")).split(" ")[1]);
-        return new ResourceUsage(
-                cpuSecondsOf(process), compilingSecondsOf(process), DiskWrites.bytes(process), pages * PAGE_BYTES);
+        return new ResourceUsage(cpuSecondsOf(process), compilingSecondsOf(process), writtenBytesOf(process));
+    }
+
+    /** Negative if the system does not provide the number. */
+    private static long writtenBytesOf(Path process) throws IOException {
+        Path counters = process.resolve("io");
+        if (Files.isReadable(counters)) {
+            for (String line : Files.readAllLines(counters)) {
+                if (line.startsWith(WRITTEN)) {
+                    return Long.parseLong(line.substring(WRITTEN.length()));
+                }
+            }
+        }
+        return -1;
     }
 
     /** Works for a process or a thread. */
@@ -77,7 +86,6 @@ public record ResourceUsage(double cpuSeconds, double compilingSeconds, long wri
         return new ResourceUsage(
                 cpuSeconds - earlier.cpuSeconds,
                 compilingSeconds - earlier.compilingSeconds,
-                writtenBytes - earlier.writtenBytes,
-                residentBytes);
+                writtenBytes - earlier.writtenBytes);
     }
 }

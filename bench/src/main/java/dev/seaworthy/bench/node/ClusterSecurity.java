@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.node;
 
+import dev.seaworthy.node.transport.HostPort;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -52,14 +53,14 @@ record ClusterSecurity(String scheme, List<String> nodeFlags, List<String> etcdF
     }
 
     /** Opens a new connection whose callbacks run on the thread that reads the answers. */
-    ManagedChannel connect(int port) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", port, client)
+    ManagedChannel connect(HostPort address) {
+        return NettyChannelBuilder.forAddress(address.host(), address.port(), client)
                 .directExecutor()
                 .disableRetry()
                 .build();
     }
 
-    String url(int port) {
-        return scheme + "://127.0.0.1:" + port;
+    String url(HostPort address) {
+        return scheme + "://" + address;
     }
 }

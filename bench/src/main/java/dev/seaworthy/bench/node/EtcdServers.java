@@ -1,6 +1,7 @@
 package dev.seaworthy.bench.node;
 
-import dev.seaworthy.bench.machine.FreePorts;
+import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.node.transport.HostPort;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,24 +28,20 @@ final class EtcdServers {
     }
 
     /** Starts a new cluster in this folder, which is created. */
-    static ServerCluster start(Path program, Path folder, int nodes) throws IOException {
-        return start(program, folder, nodes, ClusterSecurity.PLAINTEXT);
-    }
-
     static ServerCluster start(Path program, Path folder, int nodes, ClusterSecurity security) throws IOException {
-        int[] ports = FreePorts.find(2 * nodes);
+        List<HostPort> ports = LoopbackPorts.free(2 * nodes);
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
-            peers.add("n" + i + "=" + security.url(ports[nodes + i]));
+            peers.add("n" + i + "=" + security.url(ports.get(nodes + i)));
         }
         List<ServerProcess> processes = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             Path home = Files.createDirectories(folder.resolve("node-" + i));
             List<String> command = new ArrayList<>(command(program));
-            command.addAll(memberFlags("n" + i, home, ports[i], ports[nodes + i], security));
+            command.addAll(memberFlags("n" + i, home, ports.get(i), ports.get(nodes + i), security));
             command.addAll(List.of("--initial-cluster=" + String.join(",", peers), "--initial-cluster-state=new"));
             command.addAll(security.etcdFlags());
-            processes.add(ServerProcess.start(command, ports[i], home.resolve("log")));
+            processes.add(ServerProcess.start(command, ports.get(i), home.resolve("log")));
         }
         return ServerCluster.of("etcd", processes, security);
     }
@@ -54,13 +51,13 @@ final class EtcdServers {
     }
 
     /** The flags that describe one member. Seaworthy takes them, too. */
-    static List<String> memberFlags(String name, Path home, int clientPort, int peerPort, ClusterSecurity security) {
+    static List<String> memberFlags(String name, Path home, HostPort client, HostPort peer, ClusterSecurity security) {
         return List.of(
                 "--name=" + name,
                 "--data-dir=" + home.resolve("data"),
-                "--listen-peer-urls=" + security.url(peerPort),
-                "--initial-advertise-peer-urls=" + security.url(peerPort),
-                "--listen-client-urls=" + security.url(clientPort),
-                "--advertise-client-urls=" + security.url(clientPort));
+                "--listen-peer-urls=" + security.url(peer),
+                "--initial-advertise-peer-urls=" + security.url(peer),
+                "--listen-client-urls=" + security.url(client),
+                "--advertise-client-urls=" + security.url(client));
     }
 }

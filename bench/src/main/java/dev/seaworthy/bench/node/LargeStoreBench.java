@@ -1,16 +1,17 @@
 package dev.seaworthy.bench.node;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.bench.machine.FreePorts;
 import dev.seaworthy.bench.machine.MachineCpuTime;
 import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.bench.machine.Spread;
 import dev.seaworthy.bench.machine.Turns;
+import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.Directories;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -57,12 +58,12 @@ public final class LargeStoreBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Launcher.CURRENT.prepare();
+        String launcher = SeaworthyServers.withLauncher().program().get(0);
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "large-bench");
         List<Store> stores = new ArrayList<>();
         try {
             String heap = "SEAWORTHY_JAVA_OPTS=-Xmx" + (150 + 2 * stateMegabytes) + "m";
-            fill(List.of("env", heap, Launcher.CURRENT.script().toString(), "node"), root.resolve("seaworthy"), stores);
+            fill(List.of("env", heap, launcher, "node"), root.resolve("seaworthy"), stores);
             for (Path etcd : EtcdServers.program().stream().toList()) {
                 fill(EtcdServers.command(etcd), root.resolve("etcd"), stores);
             }
@@ -98,8 +99,8 @@ public final class LargeStoreBench implements Callable<Integer> {
     }
 
     private void fill(List<String> program, Path folder, List<Store> stores) throws IOException {
-        int[] ports = FreePorts.find(2);
-        String peerUrl = ClusterSecurity.PLAINTEXT.url(ports[1]);
+        List<HostPort> ports = LoopbackPorts.free(2);
+        String peerUrl = ClusterSecurity.PLAINTEXT.url(ports.get(1));
         ServerProcess first = start(program, folder, "first", ports, "first=" + peerUrl, "new");
         ServerCluster cluster =
                 ServerCluster.of(folder.getFileName().toString(), List.of(first), ClusterSecurity.PLAINTEXT);
@@ -110,13 +111,13 @@ public final class LargeStoreBench implements Callable<Integer> {
 
     /** @param ports for clients and for peers */
     private static ServerProcess start(
-            List<String> program, Path folder, String name, int[] ports, String cluster, String state)
+            List<String> program, Path folder, String name, List<HostPort> ports, String cluster, String state)
             throws IOException {
         Path home = Files.createDirectories(folder.resolve(name));
         List<String> command = new ArrayList<>(program);
-        command.addAll(EtcdServers.memberFlags(name, home, ports[0], ports[1], ClusterSecurity.PLAINTEXT));
+        command.addAll(EtcdServers.memberFlags(name, home, ports.get(0), ports.get(1), ClusterSecurity.PLAINTEXT));
         command.addAll(List.of("--initial-cluster=" + cluster, "--initial-cluster-state=" + state));
-        return ServerProcess.start(command, ports[0], home.resolve("log"));
+        return ServerProcess.start(command, ports.get(0), home.resolve("log"));
     }
 
     private Run run(Store store) throws IOException, InterruptedException {
@@ -148,8 +149,8 @@ public final class LargeStoreBench implements Callable<Integer> {
     /** Returns the processor time of a new learner until it has the leader's revision, and removes it again. */
     private static double join(Store store) throws IOException, InterruptedException {
         Channel leader = store.cluster().channels().get(0);
-        int[] ports = FreePorts.find(2);
-        String peerUrl = ClusterSecurity.PLAINTEXT.url(ports[1]);
+        List<HostPort> ports = LoopbackPorts.free(2);
+        String peerUrl = ClusterSecurity.PLAINTEXT.url(ports.get(1));
         long id = ClusterGrpc.newBlockingStub(leader)
                 .memberAdd(MemberAddRequest.newBuilder()
                         .addPeerURLs(peerUrl)
@@ -159,7 +160,7 @@ public final class LargeStoreBench implements Callable<Integer> {
                 .getID();
         long revision = revisionAt(leader);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(JOIN_SECONDS);
-        ManagedChannel channel = ClusterSecurity.PLAINTEXT.connect(ports[0]);
+        ManagedChannel channel = ClusterSecurity.PLAINTEXT.connect(ports.get(0));
         String members = "first=" + store.peerUrl() + ",second=" + peerUrl;
         double seconds;
         try (ServerProcess learner = start(store.program(), store.folder(), "second", ports, members, "existing")) {

@@ -28,7 +28,7 @@ import org.HdrHistogram.ConcurrentHistogram;
  * connection sends the next request. Used by one thread; the connections' threads do the work.
  */
 final class LoadGenerator {
-    /** The number of keys, unless an option says otherwise. */
+    /** The number of keys, except in a large store. */
     static final int KEYS = 10_000;
 
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -121,7 +121,6 @@ final class LoadGenerator {
                 nanos.copy(),
                 failures.sum(),
                 spent,
-                generator,
                 Math.max(0, machine.busy() - known) / seconds,
                 machine.stolenShare());
     }

@@ -98,10 +98,6 @@ final class LoadTable {
                 cells);
     }
 
-    boolean wasQuiet() {
-        return disturbed == 0;
-    }
-
     private static boolean isDisturbed(BenchCaseResult it) {
         return it.foreignCores() > FOREIGN_CORES_MAX || it.stolenShare() > STOLEN_SHARE_MAX;
     }

@@ -71,23 +71,11 @@ public final class NodeBench implements Callable<Integer> {
             description = "Requests outstanding; default: 1,16,64,256.")
     private List<Integer> clients = List.of(1, 16, 64, 256);
 
-    @Option(
-            names = "--through",
-            paramLabel = "WHOM",
-            description = "Whom clients talk to: leader, followers, all; default: leader.")
-    private TargetServers through = TargetServers.LEADER;
-
-    @Option(names = "--keys", paramLabel = "N", description = "How many keys the load uses; default: 10,000.")
-    private int keys = LoadGenerator.KEYS;
-
     @Option(names = "--tls", description = "Mutual TLS for clients and peers. Needs openssl.")
     private boolean tls;
 
     @Option(names = "--alone", description = "Without etcd.")
     private boolean withoutEtcd;
-
-    @Option(names = "--bare", description = "Also a gRPC server with only a hash map, as the upper bound.")
-    private boolean withBareServer;
 
     @Option(
             names = "--baseline",
@@ -103,9 +91,6 @@ public final class NodeBench implements Callable<Integer> {
             defaultValue = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -ea:dev.seaworthy... -Xmx2g")
     private List<String> jvm;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
-    private Path json;
-
     @Mixin
     private LogStoreOption logStore;
 
@@ -120,23 +105,19 @@ public final class NodeBench implements Callable<Integer> {
         List<ServerCluster> systems = new ArrayList<>();
         try {
             ClusterSecurity security = tls ? ClusterSecurity.tls(root) : ClusterSecurity.PLAINTEXT;
-            systems.add(SeaworthyServers.createCluster(root.resolve("seaworthy"), NODES, jvm, logStore.kind())
-                    .start(security));
+            systems.add(SeaworthyServers.onClassPath("seaworthy", System.getProperty("java.class.path"), jvm)
+                    .start(root, NODES, security, logStore.kind()));
             Optional<Path> etcd = withoutEtcd ? Optional.empty() : EtcdServers.program();
             if (baseline != null) {
-                var build = new SeaworthyServers.Build(
-                        "baseline", baseline.toAbsolutePath().toString());
-                systems.add(SeaworthyServers.createCluster(root.resolve("baseline"), build, NODES, jvm, logStore.kind())
-                        .start(security));
+                systems.add(SeaworthyServers.onClassPath(
+                                "baseline", baseline.toAbsolutePath().toString(), jvm)
+                        .start(root, NODES, security, logStore.kind()));
             } else if (etcd.isPresent()) {
                 systems.add(EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES, security));
             } else if (!withoutEtcd) {
                 System.out.println("There is no etcd on the PATH, so there is nothing to compare with (on Debian:"
                         + " apt-get install etcd-server).");
                 System.out.println();
-            }
-            if (withBareServer) {
-                systems.add(BareGrpcServer.start(root.resolve("bare"), jvm));
             }
             measure(systems);
             return 0;
@@ -152,7 +133,6 @@ public final class NodeBench implements Callable<Integer> {
             terms.put(servers.name(), servers.term());
         }
         LoadTable table = new LoadTable();
-        LoadJson file = new LoadJson();
         table.printHeader();
         for (int value : values) {
             for (ServerCluster servers : systems) {
@@ -160,10 +140,8 @@ public final class NodeBench implements Callable<Integer> {
             }
             for (RequestMix workload : workloads) {
                 for (int outstanding : clients) {
-                    BenchCase cell = new BenchCase(workload, value, outstanding, keys);
-                    List<BenchCaseResult> figures = figures(cell, systems);
-                    table.print(cell, figures);
-                    file.add(cell, figures);
+                    BenchCase cell = new BenchCase(workload, value, outstanding, LoadGenerator.KEYS);
+                    table.print(cell, figures(cell, systems));
                 }
             }
         }
@@ -172,9 +150,6 @@ public final class NodeBench implements Callable<Integer> {
                     servers.name() + ": " + (servers.term() - terms.get(servers.name())) + " elections under load");
         }
         table.printVerdict();
-        if (json != null) {
-            file.write(json, table.wasQuiet());
-        }
     }
 
     /** Runs loads of all shapes that will be measured, until JIT compilers use little of the servers' time. */
@@ -189,8 +164,11 @@ public final class NodeBench implements Callable<Integer> {
             double compiling = 0;
             for (RequestMix workload : workloads) {
                 for (int outstanding : clients) {
-                    RoundResult turn =
-                            run(new BenchCase(workload, valueBytes, outstanding, keys), servers, turnSeconds, systems);
+                    RoundResult turn = run(
+                            new BenchCase(workload, valueBytes, outstanding, LoadGenerator.KEYS),
+                            servers,
+                            turnSeconds,
+                            systems);
                     cpu += turn.servers().cpuSeconds();
                     compiling += turn.servers().compilingSeconds();
                     seconds += turnSeconds + RAMP_NANOS / NANOS_PER_SECOND;
@@ -218,12 +196,8 @@ public final class NodeBench implements Callable<Integer> {
             throws IOException {
         List<Long> all = systems.stream().flatMap(it -> it.pids().stream()).toList();
         servers.compact();
-        List<Integer> ports = servers.ports(through);
-        List<ManagedChannel> connections = new ArrayList<>();
-        int count = Math.max(ports.size(), cell.clients() / CLIENTS_PER_CONNECTION);
-        for (int i = 0; i < count; i++) {
-            connections.add(servers.security().connect(ports.get(i % ports.size())));
-        }
+        List<ManagedChannel> connections =
+                servers.connectToLeader(Math.max(1, cell.clients() / CLIENTS_PER_CONNECTION));
         try {
             return new LoadGenerator(cell, connections)
                     .run(servers, RAMP_NANOS, (long) (forSeconds * NANOS_PER_SECOND), all);
@@ -233,6 +207,6 @@ public final class NodeBench implements Callable<Integer> {
     }
 
     private void fill(ServerCluster servers, int valueBytes) throws IOException {
-        LoadGenerator.fill(List.of(servers.channels().get(servers.awaitLeader())), keys, valueBytes);
+        LoadGenerator.fill(List.of(servers.channels().get(servers.awaitLeader())), LoadGenerator.KEYS, valueBytes);
     }
 }

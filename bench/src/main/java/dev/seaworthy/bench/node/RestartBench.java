@@ -5,6 +5,7 @@ import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.bench.machine.Spread;
 import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LogStoreKind;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -60,12 +60,12 @@ public final class RestartBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Launcher.CURRENT.prepare();
+        SeaworthyServers seaworthy = SeaworthyServers.withLauncher();
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "restart-bench");
         List<ServerCluster> systems = new ArrayList<>();
         try {
             ClusterSecurity security = tls ? ClusterSecurity.tls(root) : ClusterSecurity.PLAINTEXT;
-            systems.add(Launcher.CURRENT.start(root.resolve("seaworthy"), NODES, security));
+            systems.add(seaworthy.start(root, NODES, security, LogStoreKind.LEVELDB));
             Optional<Path> etcd = EtcdServers.program();
             if (etcd.isPresent()) {
                 systems.add(EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES, security));
@@ -99,13 +99,8 @@ public final class RestartBench implements Callable<Integer> {
 
     private Restart restart(ServerCluster servers) throws IOException, InterruptedException {
         servers.compact();
-        int leader = servers.awaitLeader();
-        int follower = (leader + 1) % NODES;
-        int port = servers.processes().get(leader).port();
-        List<ManagedChannel> connections = Stream.generate(
-                        () -> servers.security().connect(port))
-                .limit(CONNECTIONS)
-                .toList();
+        int follower = (servers.awaitLeader() + 1) % NODES;
+        List<ManagedChannel> connections = servers.connectToLeader(CONNECTIONS);
         try {
             LoadGenerator load = new LoadGenerator(
                     new BenchCase(RequestMix.PUT, valueBytes, CLIENTS, LoadGenerator.KEYS), connections);

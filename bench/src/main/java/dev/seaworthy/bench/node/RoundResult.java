@@ -10,7 +10,6 @@ import org.HdrHistogram.Histogram;
  * @param nanos the latencies of the requests answered during that time
  * @param failures the number of failed requests
  * @param servers the resources used by the servers
- * @param generatorCpuSeconds the CPU time of this process
  * @param foreignCores how many processors were busy with neither this process nor a server, on average
  * @param stolenShare the fraction of CPU time taken by the host
  */
@@ -19,7 +18,7 @@ record RoundResult(
         Histogram nanos,
         long failures,
         ResourceUsage servers,
-        double generatorCpuSeconds,
+
         double foreignCores,
         double stolenShare) {
     private static final double MICROS_PER_SECOND = 1e6;
@@ -54,10 +53,6 @@ record RoundResult(
     /** By all servers, per request. */
     double writtenBytes() {
         return perRequest((double) servers.writtenBytes());
-    }
-
-    double generatorCpuMicros() {
-        return perRequest(generatorCpuSeconds * MICROS_PER_SECOND);
     }
 
     private double perRequest(double total) {

@@ -1,11 +1,10 @@
 package dev.seaworthy.bench.node;
 
-import dev.seaworthy.bench.machine.FreePorts;
-import dev.seaworthy.cli.Main;
+import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.cli.node.NodeJvm;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,88 +14,68 @@ import java.util.stream.IntStream;
 /**
  * Starts nodes with the users' command.
  *
- * @param folder the folder with their data
- * @param build the code that they run
- * @param jvm options for their JVMs
- * @param clientPorts the port on which each serves clients
+ * @param name the name of the build in the results
+ * @param program what runs the command {@code seaworthy} of that build
  */
-record SeaworthyServers(Path folder, Build build, List<String> jvm, int[] clientPorts) {
-    /** A build of Seaworthy, with its name in the results. */
-    record Build(String name, String classPath) {
-        static final Build CURRENT = new Build("seaworthy", System.getProperty("java.class.path"));
-
-        static Build baseline(Path jar) {
-            return new Build("baseline", jar.toAbsolutePath().toString());
-        }
+record SeaworthyServers(String name, List<String> program) {
+    /** Uses the checkout's launcher, with users' defaults. Builds the command and its class cache first. */
+    static SeaworthyServers withLauncher() throws IOException, InterruptedException {
+        String script =
+                Path.of(System.getProperty("seaworthy.home", "."), "seaworthy").toString();
+        execute(List.of("env", "SEAWORTHY_CLASS_CACHE=wait", script, "--version"));
+        return new SeaworthyServers("seaworthy", List.of(script));
     }
 
-    /** Creates a new cluster of the current build in this folder, which is created, too. Does not start it. */
-    static SeaworthyServers createCluster(Path folder, int nodes, List<String> jvm, LogStoreKind logStore)
-            throws IOException, InterruptedException {
-        return createCluster(folder, Build.CURRENT, nodes, jvm, logStore);
+    static SeaworthyServers onClassPath(String name, String classPath, List<String> jvmOptions) {
+        List<String> program = new ArrayList<>();
+        program.add(ProcessHandle.current().info().command().orElse("java"));
+        program.addAll(NodeJvm.OPTIONS);
+        program.addAll(jvmOptions);
+        program.addAll(List.of("-Dfile.encoding=UTF-8", "-cp", classPath, NodeJvm.MAIN));
+        return new SeaworthyServers(name, program);
     }
 
-    static SeaworthyServers createCluster(Path folder, Build build, int nodes, List<String> jvm, LogStoreKind logStore)
+    /** Starts a new cluster in a folder of its own below {@code root}. */
+    ServerCluster start(Path root, int nodes, ClusterSecurity security, LogStoreKind logStore)
             throws IOException, InterruptedException {
-        Files.createDirectories(folder);
-        int[] ports = FreePorts.find(2 * nodes);
-        List<String> command = command(
-                build,
-                List.of(),
+        Path folder = root.resolve(name);
+        List<HostPort> ports = LoopbackPorts.free(2 * nodes);
+        execute(command(
                 "init",
                 "--dir=" + folder,
                 "--log-store=" + logStore.word(),
-                "--clients=" + addresses(ports, 0, nodes),
-                "--peers=" + addresses(ports, nodes, nodes));
-        Path log = folder.resolve("init.log");
-        int code = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start()
-                .waitFor();
-        if (code != 0) {
-            throw new IOException("no cluster could be made: " + Files.readString(log));
-        }
-        return new SeaworthyServers(
-                folder, build, jvm, IntStream.of(ports).limit(nodes).toArray());
-    }
-
-    /** Starts all nodes. */
-    ServerCluster start() throws IOException {
-        return start(ClusterSecurity.PLAINTEXT);
-    }
-
-    ServerCluster start(ClusterSecurity security) throws IOException {
-        return ServerCluster.of(build.name(), startNodes(command(build, jvm), folder, clientPorts, security), security);
-    }
-
-    static List<ServerProcess> startNodes(
-            List<String> program, Path folder, int[] clientPorts, ClusterSecurity security) throws IOException {
+                "--clients=" + numbered(ports.subList(0, nodes)),
+                "--peers=" + numbered(ports.subList(nodes, 2 * nodes))));
         List<ServerProcess> processes = new ArrayList<>();
-        for (int i = 0; i < clientPorts.length; i++) {
+        for (int i = 0; i < nodes; i++) {
             Path home = folder.resolve("node-" + (i + 1));
-            List<String> command = new ArrayList<>(program);
-            command.addAll(List.of("node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input"));
+            List<String> command =
+                    command("node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input");
             command.addAll(security.nodeFlags());
-            processes.add(ServerProcess.start(command, clientPorts[i], home.resolve("log")));
+            processes.add(ServerProcess.start(command, ports.get(i), home.resolve("log")));
         }
-        return processes;
+        return ServerCluster.of(name, processes, security);
     }
 
-    static String addresses(int[] ports, int from, int count) {
-        return IntStream.range(0, count)
-                .mapToObj(i -> (i + 1) + "=127.0.0.1:" + ports[from + i])
+    private static String numbered(List<HostPort> addresses) {
+        return IntStream.range(0, addresses.size())
+                .mapToObj(i -> (i + 1) + "=" + addresses.get(i))
                 .collect(Collectors.joining(","));
     }
 
-    private static List<String> command(Build build, List<String> jvm, String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(ProcessHandle.current().info().command().orElse("java"));
-        command.addAll(NodeJvm.OPTIONS);
-        command.addAll(jvm);
-        command.add("-Dfile.encoding=UTF-8");
-        command.addAll(List.of("-cp", build.classPath(), Main.class.getName()));
+    private List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(program);
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    private static void execute(List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        if (process.waitFor() != 0) {
+            throw new IOException("this command has failed: " + String.join(" ", command));
+        }
     }
 }

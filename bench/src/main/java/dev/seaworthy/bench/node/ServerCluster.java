@@ -7,6 +7,7 @@ import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.node.transport.HostPort;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A cluster on this machine with one process per server. Not thread-safe.
@@ -42,7 +44,7 @@ record ServerCluster(
         return new ServerCluster(
                 name,
                 new ArrayList<>(processes),
-                processes.stream().map(it -> security.connect(it.port())).toList(),
+                processes.stream().map(it -> security.connect(it.address())).toList(),
                 security);
     }
 
@@ -104,29 +106,21 @@ record ServerCluster(
         return statusBy(channels.get(awaitLeader())).getRaftTerm();
     }
 
-    /** The ports that clients should use. */
-    List<Integer> ports(TargetServers through) throws IOException {
-        int leader = awaitLeader();
-        List<Integer> ports = new ArrayList<>();
-        for (int i = 0; i < processes.size(); i++) {
-            if (through == TargetServers.ALL
-                    || processes.size() == 1
-                    || (i == leader) == (through == TargetServers.LEADER)) {
-                ports.add(processes.get(i).port());
-            }
-        }
-        return ports;
+    /** Opens so many connections to the leader, which the caller shuts down. */
+    List<ManagedChannel> connectToLeader(int count) throws IOException {
+        HostPort leader = processes.get(awaitLeader()).address();
+        return Stream.generate(() -> security.connect(leader)).limit(count).toList();
     }
 
     /** Starts a server that has been killed, and waits until it has answered a request for its status. */
     void restart(int place) throws IOException {
         processes.set(place, processes.get(place).startAgain());
-        awaitAnswer(place, RESTART_PAUSE_NANOS, ServerCluster::statusBy);
+        awaitAnswer(place, ServerCluster::statusBy);
     }
 
     /** Waits until a server that was restarted has answered a linearizable read. */
     void awaitCaughtUp(int place) throws IOException {
-        awaitAnswer(place, RESTART_PAUSE_NANOS, ServerCluster::readBy);
+        awaitAnswer(place, ServerCluster::readBy);
     }
 
     private static void readBy(Channel channel) {
@@ -137,7 +131,7 @@ record ServerCluster(
                         .build());
     }
 
-    private void awaitAnswer(int place, long pauseNanos, Consumer<Channel> call) throws IOException {
+    private void awaitAnswer(int place, Consumer<Channel> call) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (System.nanoTime() < deadline) {
             try {
@@ -145,7 +139,7 @@ record ServerCluster(
                 return;
             } catch (StatusRuntimeException notYet) {
                 channels.get(place).resetConnectBackoff();
-                LockSupport.parkNanos(pauseNanos);
+                LockSupport.parkNanos(RESTART_PAUSE_NANOS);
             }
         }
         throw new IOException(name + " does not answer");

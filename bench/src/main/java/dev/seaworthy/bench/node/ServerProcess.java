@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.node;
 
+import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,25 +9,25 @@ import java.util.concurrent.TimeUnit;
 /**
  * A server process, which ends with this one. Its output goes to a file, and its standard input stays open.
  *
- * @param port the port on the loopback interface on which it serves clients
+ * @param address the address at which it serves clients
  * @param log the file with its output
  */
-record ServerProcess(List<String> command, Process process, int port, Path log) implements AutoCloseable {
+record ServerProcess(List<String> command, Process process, HostPort address, Path log) implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 10;
 
     /** Starts a server. */
-    static ServerProcess start(List<String> command, int port, Path log) throws IOException {
+    static ServerProcess start(List<String> command, HostPort address, Path log) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        return new ServerProcess(command, process, port, log);
+        return new ServerProcess(command, process, address, log);
     }
 
     /** Starts the same command again, after this process has ended. */
     ServerProcess startAgain() throws IOException {
-        return start(command, port, log);
+        return start(command, address, log);
     }
 
     long pid() {

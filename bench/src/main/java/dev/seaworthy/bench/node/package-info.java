@@ -1,6 +1,5 @@
 /**
- * Measures real servers, most of them beside etcd: {@code bench/run node}, {@code restart}, {@code large} and
- * {@code watch}.
+ * Measures real servers beside etcd: {@code bench/run node}, {@code restart} and {@code large}.
  *
  * <p>{@link dev.seaworthy.bench.node.SeaworthyServers} and {@link dev.seaworthy.bench.node.EtcdServers} start three
  * processes each. Both speak etcd's protocol, so the same {@link dev.seaworthy.bench.node.LoadGenerator} drives them.

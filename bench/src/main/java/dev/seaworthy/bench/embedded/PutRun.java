@@ -1,10 +1,9 @@
-package dev.seaworthy.bench.groups;
+package dev.seaworthy.bench.embedded;
 
 import dev.seaworthy.bench.machine.MachineCpuTime;
 import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.bench.machine.Spread;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +11,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * One turn of a system under a load of puts.
  *
- * @param slowestShare the puts of the slowest group, divided by the mean of all groups
  * @param stolenShare the part of the processors' time that the machine's host took
  */
-record PutRun(long puts, double seconds, double slowestShare, long failures, ResourceUsage usage, double stolenShare) {
+record PutRun(long puts, double seconds, long failures, ResourceUsage usage, double stolenShare) {
     private static final int RAMP_MILLIS = 500;
 
     /** Processes that use less of a processor than this have finished their compactions. */
@@ -23,27 +21,25 @@ record PutRun(long puts, double seconds, double slowestShare, long failures, Res
 
     private static final int IDLE_CHECK_MILLIS = 200;
 
-    /** Runs the load, with so many puts in flight for each group, and waits until the processes are idle again. */
+    /** Runs the load, with so many puts in flight, and waits until the processes are idle again. */
     static PutRun measure(HostProcesses hosts, int valueBytes, int inFlight, int seconds)
             throws IOException, InterruptedException {
         hosts.ask("value " + valueBytes);
         hosts.ask("load " + inFlight);
         TimeUnit.MILLISECONDS.sleep(RAMP_MILLIS);
-        long failedBefore = hosts.sum("failures");
+        long failedBefore = hosts.ask("failures");
         MachineCpuTime machineBefore = MachineCpuTime.now();
         ResourceUsage usageBefore = ResourceUsage.of(hosts.pids());
-        long[] before = hosts.committed();
+        long before = hosts.ask("committed");
         long begun = System.nanoTime();
         TimeUnit.SECONDS.sleep(seconds);
-        long[] after = hosts.committed();
+        long puts = hosts.ask("committed") - before;
         double elapsed = (System.nanoTime() - begun) / 1e9;
-        Arrays.setAll(after, group -> after[group] - before[group]);
-        var puts = Arrays.stream(after).summaryStatistics();
+
         PutRun run = new PutRun(
-                puts.getSum(),
+                puts,
                 elapsed,
-                puts.getMin() / puts.getAverage(),
-                hosts.sum("failures") - failedBefore,
+                hosts.ask("failures") - failedBefore,
                 ResourceUsage.of(hosts.pids()).since(usageBefore),
                 MachineCpuTime.now().since(machineBefore).stolenShare());
         hosts.ask("load 0");

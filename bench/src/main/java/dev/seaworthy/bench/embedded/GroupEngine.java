@@ -1,10 +1,10 @@
-package dev.seaworthy.bench.groups;
+package dev.seaworthy.bench.embedded;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One process of a system that runs groups with a replica on each of three hosts. Thread-safe. */
+/** One process of a system that runs a group with a replica on each of three hosts. Thread-safe. */
 public interface GroupEngine {
     /**
      * The arguments of a process.
@@ -23,12 +23,9 @@ public interface GroupEngine {
         }
     }
 
-    /** Creates the groups 1 to {@code count}. Called once, on every host. */
-    void createGroups(int count) throws Exception;
-
-    /** Whether this host leads a group. */
-    boolean leads(int group);
+    /** Whether this host leads the group. */
+    boolean leads();
 
     /** Makes a command durable on a majority, applies it to {@link PutState}, and reports whether that succeeded. */
-    void put(int group, byte[] command, Consumer<Boolean> done);
+    void put(byte[] command, Consumer<Boolean> done);
 }

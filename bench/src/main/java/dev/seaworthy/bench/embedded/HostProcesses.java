@@ -1,6 +1,7 @@
-package dev.seaworthy.bench.groups;
+package dev.seaworthy.bench.embedded;
 
-import dev.seaworthy.bench.machine.FreePorts;
+import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,9 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Three processes of a system, each with a {@link HostAgent}. They end with this one. */
@@ -26,8 +25,8 @@ final class HostProcesses implements AutoCloseable {
 
     HostProcesses(GroupSystem system, Path directory, List<String> jvmOptions) throws IOException {
         List<String> main = system.javaArguments();
-        root = Files.createTempDirectory(directory.toAbsolutePath(), "groups-bench");
-        int[] ports = FreePorts.find(HOSTS);
+        root = Files.createTempDirectory(directory.toAbsolutePath(), "embedded-bench");
+        List<HostPort> ports = LoopbackPorts.free(HOSTS);
         for (int index = 0; index < HOSTS; index++) {
             List<String> command = new ArrayList<>();
             command.add(ProcessHandle.current().info().command().orElse("java"));
@@ -35,7 +34,7 @@ final class HostProcesses implements AutoCloseable {
             command.addAll(main);
             command.add(Integer.toString(index));
             command.add(root.resolve("data-" + index).toString());
-            Arrays.stream(ports).mapToObj(Integer::toString).forEach(command::add);
+            ports.forEach(address -> command.add(Integer.toString(address.port())));
             Path log = root.resolve("log-" + index);
             hosts.add(new Host(
                     new ProcessBuilder(command).redirectError(log.toFile()).start(), log));
@@ -46,18 +45,18 @@ final class HostProcesses implements AutoCloseable {
         return hosts.stream().map(host -> host.process().pid()).toList();
     }
 
-    /** Gives all hosts a command at once, and returns their answers. */
-    List<String> ask(String command) throws IOException {
+    /** Gives all hosts a command at once, and returns the sum of their answers. */
+    long ask(String command) throws IOException {
         for (Host host : hosts) {
             Writer in = host.process().outputWriter(StandardCharsets.UTF_8);
             in.write(command + "\n");
             in.flush();
         }
-        List<String> answers = new ArrayList<>();
+        long sum = 0;
         for (Host host : hosts) {
-            answers.add(answerOf(host));
+            sum += Long.parseLong(answerOf(host));
         }
-        return answers;
+        return sum;
     }
 
     private static String answerOf(Host host) throws IOException {
@@ -70,58 +69,19 @@ final class HostProcesses implements AutoCloseable {
         throw new IOException("a host has ended: " + Files.readString(host.log()));
     }
 
-    /** The answers to a command that yields a number. */
-    long[] numbers(String command) throws IOException {
-        return ask(command).stream().mapToLong(Long::parseLong).toArray();
-    }
-
-    long sum(String command) throws IOException {
-        return Arrays.stream(numbers(command)).sum();
-    }
-
-    /** Returns the seconds until every group had a leader. */
-    double createGroups(int groups) throws Exception {
-        ask("leaders");
+    void awaitLeader() throws IOException, InterruptedException {
         long begun = System.nanoTime();
-        ask("create " + groups);
-        await("a leader in every group", () -> sum("leaders") == groups);
-        return (System.nanoTime() - begun) / 1e9;
-    }
-
-    static void await(String what, Callable<Boolean> condition) throws Exception {
-        long begun = System.nanoTime();
-        while (!condition.call()) {
+        while (ask("leaders") != 1) {
             if (System.nanoTime() - begun > TIMEOUT_NANOS) {
-                throw new IOException("timed out waiting for " + what);
+                throw new IOException("timed out waiting for a leader");
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
     }
 
-    /** How many puts each group has committed, at whichever host. */
-    long[] committed() throws IOException {
-        long[] sums = null;
-        for (String answer : ask("committed")) {
-            long[] counts =
-                    Arrays.stream(answer.split(" ")).mapToLong(Long::parseLong).toArray();
-            for (int i = 0; sums != null && i < counts.length; i++) {
-                counts[i] += sums[i];
-            }
-            sums = counts;
-        }
-        return sums;
-    }
-
-    /** Kills the first host as {@code kill -9} does. */
-    void killFirst() {
-        hosts.remove(0).process().destroyForcibly().onExit().join();
-    }
-
     @Override
     public void close() throws IOException {
-        while (!hosts.isEmpty()) {
-            killFirst();
-        }
+        hosts.forEach(host -> host.process().destroyForcibly().onExit().join());
         Directories.delete(root);
     }
 }

@@ -1,9 +1,9 @@
-package dev.seaworthy.bench.groups;
+package dev.seaworthy.bench.embedded;
 
 import java.nio.ByteBuffer;
 import java.util.Random;
 
-/** The state of one group in every system: a few keys with values of 16 bytes. Not thread-safe. */
+/** The state of the group in every system: a few keys with values of 16 bytes. Not thread-safe. */
 public final class PutState {
     private static final int KEYS = 16;
     static final int VALUE_BYTES = 16;

@@ -1,4 +1,4 @@
-package dev.seaworthy.bench.groups;
+package dev.seaworthy.bench.embedded;
 
 import dev.seaworthy.bench.machine.Turns;
 import java.nio.file.Path;
@@ -24,8 +24,7 @@ public final class EmbeddedBench implements Callable<Integer> {
             names = "--systems",
             split = ",",
             paramLabel = "NAME",
-            description = "node (with LevelDB), segments, host, jraft, ratis. Ratios are to the first. Default:"
-                    + " node,segments.")
+            description = "node (with LevelDB), segments, jraft. Ratios are to the first. Default: node,segments.")
     private List<GroupSystem> systems = List.of(GroupSystem.NODE, GroupSystem.SEGMENTS);
 
     @Option(names = "--value", split = ",", paramLabel = "BYTES", description = "At least 16; default: 16,1024.")
@@ -57,7 +56,7 @@ public final class EmbeddedBench implements Callable<Integer> {
             for (GroupSystem system : systems) {
                 HostProcesses hosts = new HostProcesses(system, directory, jvmOptions);
                 clusters.add(hosts);
-                hosts.createGroups(1);
+                hosts.awaitLeader();
             }
             for (int value : values) {
                 int warmUp = (value == values.get(0) ? warmUpSeconds : warmUpSeconds / 4) / inFlight.size();
