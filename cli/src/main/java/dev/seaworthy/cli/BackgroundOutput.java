@@ -1,5 +1,6 @@
 package dev.seaworthy.cli;
 
+import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +29,7 @@ final class BackgroundOutput extends OutputStream {
     BackgroundOutput(OutputStream target, int bytesMax) {
         this.target = target;
         this.bytesMax = bytesMax;
-        Thread writer = new Thread(this::runWriter, "seaworthy-output");
-        writer.setDaemon(true);
-        writer.start();
+        DaemonThreads.daemon("seaworthy-output", this::runWriter).start();
     }
 
     @Override

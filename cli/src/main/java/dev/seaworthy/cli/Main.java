@@ -29,6 +29,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -139,10 +140,19 @@ public final class Main implements Runnable {
         return main;
     }
 
-    /** Every command can be asked what it does, and which version it is. */
+    /**
+     * Every command can be asked what it does, and which version it is. A command that is a method must also declare
+     * {@code mixinStandardHelpOptions}, because picocli matches its parameters by position.
+     */
     private static void addHelp(CommandLine command) {
         command.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(new Version());
-        command.getSubcommands().values().forEach(Main::addHelp);
+        for (CommandLine subcommand : command.getSubcommands().values()) {
+            UsageMessageSpec usage = subcommand.getCommandSpec().usageMessage();
+            if (usage.footer().length > 0) {
+                usage.footerHeading("%nExit codes: ");
+            }
+            addHelp(subcommand);
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@
  *
  * <p>A command's whole environment, such as the terminal, the clock and the simulator, comes in through
  * {@link dev.seaworthy.cli.common.CommandContext}, so that tests can supply their own. Results go to standard output,
- * progress and errors to standard error. {@link dev.seaworthy.cli.common.ExitCode} lists the exit codes.
+ * progress and errors to standard error. {@link dev.seaworthy.cli.common.ExitCode} lists the exit codes, and the footer
+ * of a subcommand says what they mean for it.
  */
 package dev.seaworthy.cli;

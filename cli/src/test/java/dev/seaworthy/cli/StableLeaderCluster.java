@@ -14,11 +14,6 @@ public final class StableLeaderCluster implements LocalCluster.Launch {
     }
 
     @Override
-    public String classPath() {
-        return PLAIN.classPath();
-    }
-
-    @Override
     public List<String> options(long node) {
         return List.of("--election-timeout-millis", "2000");
     }

@@ -35,12 +35,9 @@ import picocli.CommandLine.Spec;
             "Run seeds, bounds, bugs of the zoo and mutants on an Apache Spark cluster, or on this machine.",
             "After an interruption, the same command continues where it stopped."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 complete and clean, 1 a property was violated, or a bug or mutant was missed, 2 bad usage, "
                 + "3 not complete.")
 public final class CampaignCommand implements Callable<Integer> {
-    private static final long PLAIN_LINE_NANOS = 10_000_000_000L;
-
     private final CommandContext commandContext;
 
     @Spec
@@ -72,11 +69,7 @@ public final class CampaignCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         List<List<String>> batches = options.batches(commandContext, spec.commandLine());
-        progress = new ProgressLine(
-                spec.commandLine().getErr(),
-                commandContext.errorIsTerminal(),
-                commandContext.nanoTime(),
-                PLAIN_LINE_NANOS);
+        progress = new ProgressLine(spec.commandLine().getErr(), commandContext);
         try {
             CampaignReport report = complete(batches);
             progress.erase();

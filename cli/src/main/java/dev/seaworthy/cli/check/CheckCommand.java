@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
         name = "check",
         description = "Decide whether a recorded history is linearizable and, if it is not, show which "
                 + "operations conflict.",
-        footerHeading = "%nExit codes: ",
         footer = "0 linearizable, 1 not linearizable, 2 bad usage or unreadable file, 3 unknown: "
                 + "time, memory or budget ran out. With several files, the first of 2, 1, 3 and 0 that "
                 + "applies to any of them.")

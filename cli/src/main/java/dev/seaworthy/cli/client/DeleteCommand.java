@@ -2,16 +2,16 @@ package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.DeleteRangeResponse;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.kv.KeyRange;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,9 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         description = "Delete a key or a range of keys in a running cluster, and print how many there were.",
-        footerHeading = "%nExit codes: ",
-        footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
-                + "member can be reached, or none leads.")
+        footer = ClientOptions.EXIT_CODES)
 public final class DeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
@@ -41,32 +39,23 @@ public final class DeleteCommand implements Callable<Integer> {
     public Integer call() {
         KeyRange range = keys.range(key);
         DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
-                .setKey(KeyOptions.bytes(range.first()))
-                .setRangeEnd(KeyOptions.bytes(range.end()))
+                .setKey(ByteString.copyFrom(range.first()))
+                .setRangeEnd(ByteString.copyFrom(range.end()))
                 .setPrevKv(previous)
                 .build();
-        return options.run(client -> {
-            DeleteRangeResponse response = client.callMutating(KVGrpc.getDeleteRangeMethod(), request);
-            print(response);
-            return ExitCode.CLEAN;
-        });
+        return options.perform(client -> print(client.callMutating(KVGrpc.getDeleteRangeMethod(), request)));
     }
 
     private void print(DeleteRangeResponse response) {
-        PrintWriter out = options.out();
-        if (options.json()) {
-            ObjectNode json = Json.object()
-                    .put("revision", response.getHeader().getRevision())
-                    .put("deleted", response.getDeleted());
-            if (previous) {
-                ArrayNode pairs = json.putArray("previous");
-                response.getPrevKvsList().forEach(pair -> GetCommand.describe(pairs.addObject(), pair));
-            }
-            Json.print(out, json);
-            return;
+        ObjectNode json = Json.object()
+                .put("revision", response.getHeader().getRevision())
+                .put("deleted", response.getDeleted());
+        if (previous) {
+            ArrayNode pairs = json.putArray("previous");
+            response.getPrevKvsList().forEach(pair -> GetCommand.describe(pairs.addObject(), pair));
         }
-        out.println(response.getDeleted());
         TerminalEscaper shown = TerminalEscaper.onOutput();
-        response.getPrevKvsList().forEach(pair -> out.println(GetCommand.row(pair, shown)));
+        Stream<String> rows = response.getPrevKvsList().stream().map(pair -> GetCommand.row(pair, shown));
+        options.print(json, Stream.concat(Stream.of(Long.toString(response.getDeleted())), rows));
     }
 }

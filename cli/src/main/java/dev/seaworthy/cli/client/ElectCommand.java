@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
-import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.election.ElectionGrpc;
@@ -24,14 +23,11 @@ import picocli.CommandLine.Parameters;
 /** {@code seaworthy elect}: campaigns in an election, or reports its leader. */
 @Command(
         name = "elect",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = {
             "Wait to lead an election in a running cluster, and lead until Ctrl-C, or while a program runs.",
             "Without VALUE, what the leaders of the election say is printed, one line for each, until Ctrl-C. "
                     + "Otherwise as 'seaworthy lock'."
         },
-        footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the leadership was lost.")
 public final class ElectCommand implements Callable<Integer> {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);

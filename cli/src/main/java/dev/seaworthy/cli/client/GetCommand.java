@@ -2,6 +2,7 @@ package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
@@ -25,7 +26,6 @@ import picocli.CommandLine.Parameters;
             "Print the value of a key in a running cluster.",
             "For several keys, each line has the key, a tab and the value."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 found, 1 there is no such key, 2 refused, 4 no member can be reached, or none " + "leads.")
 public final class GetCommand implements Callable<Integer> {
     @Parameters(paramLabel = "KEY", description = "The key, as UTF-8.")
@@ -62,8 +62,8 @@ public final class GetCommand implements Callable<Integer> {
     public Integer call() {
         KeyRange range = keys.range(key);
         RangeRequest.Builder request = RangeRequest.newBuilder()
-                .setKey(KeyOptions.bytes(range.first()))
-                .setRangeEnd(KeyOptions.bytes(range.end()))
+                .setKey(ByteString.copyFrom(range.first()))
+                .setRangeEnd(ByteString.copyFrom(range.end()))
                 .setRevision(revision)
                 .setLimit(limit)
                 .setKeysOnly(keysOnly)

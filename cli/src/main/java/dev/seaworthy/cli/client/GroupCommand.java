@@ -3,7 +3,6 @@ package dev.seaworthy.cli.client;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.GroupRequest;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Spec;
         name = "group",
         description = "Create, move, delete and list the groups of a cluster of many groups.",
         commandListHeading = "%nCommands:%n",
-        footerHeading = "%nExit codes: ",
         footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no host can be reached, "
                 + "or the catalog has no leader.")
 public final class GroupCommand implements Runnable {
@@ -81,7 +79,7 @@ public final class GroupCommand implements Runnable {
             Placement placement,
             ClientOptions options,
             String verb) {
-        return options.run(client -> {
+        return options.perform(client -> {
             List<Long> hosts = placement.hosts.stream().sorted().toList();
             ChangeGroupResponse unused = client.callMutating(
                     method,
@@ -92,7 +90,6 @@ public final class GroupCommand implements Runnable {
             options.print(
                     describe(Json.object(), placement.groupId, hosts),
                     "Group " + placement.groupId + " " + verb + " hosts " + joined(hosts) + ".");
-            return ExitCode.CLEAN;
         });
     }
 
@@ -103,18 +100,17 @@ public final class GroupCommand implements Runnable {
     int delete(
             @Parameters(paramLabel = "ID", description = "The number of the group.") long groupId,
             @Mixin ClientOptions options) {
-        return options.run(client -> {
+        return options.perform(client -> {
             ChangeGroupResponse unused = client.callMutating(
                     GroupsGrpc.getDeleteMethod(),
                     GroupRequest.newBuilder().setGroup(groupId).build());
             options.print(Json.object().put("group", groupId), "Group " + groupId + " was deleted.");
-            return ExitCode.CLEAN;
         });
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print all groups and their hosts.")
     int list(@Mixin ClientOptions options) {
-        return options.run(client -> {
+        return options.perform(client -> {
             List<ListGroupsResponse.Group> groups = allGroups(client);
             if (options.json()) {
                 ObjectNode json = Json.object();
@@ -128,7 +124,6 @@ public final class GroupCommand implements Runnable {
                 groups.forEach(it ->
                         options.out().printf(Locale.ROOT, ROW, it.getGroup(), stateOf(it), joined(it.getHostsList())));
             }
-            return ExitCode.CLEAN;
         });
     }
 

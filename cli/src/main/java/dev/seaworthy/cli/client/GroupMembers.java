@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
@@ -121,10 +120,7 @@ record GroupMembers(GroupOption group, ClientOptions options) {
     }
 
     private int run(Function<KvClient, GroupMembersResponse> call) {
-        return options.run(client -> {
-            print(call.apply(client));
-            return ExitCode.CLEAN;
-        });
+        return options.perform(client -> print(call.apply(client)));
     }
 
     private void print(GroupMembersResponse members) {

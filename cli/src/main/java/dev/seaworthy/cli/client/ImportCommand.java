@@ -10,7 +10,6 @@ import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.SourceOptions;
 import dev.seaworthy.cli.common.TerminalEscaper;
-import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.engine.core.EntryId;
@@ -33,7 +32,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +40,6 @@ import picocli.CommandLine.Option;
 /** {@code seaworthy import}: moves from a running etcd to a new cluster. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = {
             "Move from a running etcd to a new cluster.",
             "With --dir, creates the folders of the new cluster from a snapshot of the etcd, waits until its nodes "
@@ -51,13 +47,10 @@ import picocli.CommandLine.Option;
                     + "--dir, it goes on where it was. The new cluster must not be written to until "
                     + "--until-caught-up has finished the import."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 finished; 1 the new cluster cannot follow the etcd, or differs from it; 2 bad usage, or refused; "
                 + "4 the etcd cannot be "
                 + "reached.")
 public final class ImportCommand implements Callable<Integer> {
-    private static final long PLAIN_LINE_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     private final CommandContext commandContext;
 
     @Mixin
@@ -190,8 +183,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private final class Progress implements Mirror.Listener {
-        private final ProgressLine line = new ProgressLine(
-                options.err(), commandContext.errorIsTerminal(), commandContext.nanoTime(), PLAIN_LINE_NANOS);
+        private final ProgressLine line = new ProgressLine(options.err(), commandContext);
         private String last = "";
         private List<String> otherPasswords = List.of();
 

@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.client;
 
-import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.kv.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -29,10 +28,7 @@ final class KeyOptions {
             throw new BadInputException("use only one of --prefix, --range and --from-key");
         }
         byte[] first = key.getBytes(StandardCharsets.UTF_8);
-        return range(first, prefix, end == null ? null : end.getBytes(StandardCharsets.UTF_8), fromKey);
-    }
 
-    private static KeyRange range(byte[] first, boolean prefix, byte[] end, boolean fromKey) {
         // The key of one zero byte is the first there can be, and as an end it stands for no end.
         byte[] zero = {0};
         byte[] from = first.length == 0 && (prefix || fromKey) ? zero : first;
@@ -44,10 +40,6 @@ final class KeyOptions {
         if (first.length == 0) {
             throw new BadInputException("a key must not be empty; --prefix \"\" selects all keys");
         }
-        return new KeyRange(first, end == null ? new byte[0] : end);
-    }
-
-    static ByteString bytes(byte[] bytes) {
-        return ByteString.copyFrom(bytes);
+        return new KeyRange(first, end == null ? new byte[0] : end.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.client;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
@@ -9,7 +8,6 @@ import dev.seaworthy.cli.common.DurationConverter;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
-import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrantResponse;
 import dev.seaworthy.etcd.LeaseGrpc;
@@ -18,9 +16,9 @@ import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.LeaseStatus;
 import dev.seaworthy.etcd.LeaseTimeToLiveRequest;
 import dev.seaworthy.etcd.LeaseTimeToLiveResponse;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,14 +29,11 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy lease}: leases, with which keys end. */
 @Command(
         name = "lease",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = {
             "Grant, show and end leases.",
             "A key that was put with a lease is removed when the lease ends: when it is revoked, or when no client has "
                     + "kept it alive for its time to live. 'seaworthy lock' and 'seaworthy elect' keep theirs alive."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 success, 1 there is no such lease, 2 refused, 3 unknown: the change may have been made, 4 not "
                 + "done: no member can be reached, or none leads.")
 public final class LeaseCommand implements Runnable {
@@ -69,13 +64,12 @@ public final class LeaseCommand implements Runnable {
                             description = "Its time to live, such as 60s; at least 2s.")
                     Duration ttl,
             @Mixin ClientOptions options) {
-        return options.run(client -> {
+        return options.perform(client -> {
             LeaseGrantRequest request =
                     LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build();
             LeaseGrantResponse granted = client.callMutating(LeaseGrpc.getLeaseGrantMethod(), request);
             options.print(
                     described(granted.getID()).put("ttlSeconds", granted.getTTL()), Long.toHexString(granted.getID()));
-            return ExitCode.CLEAN;
         });
     }
 
@@ -85,12 +79,11 @@ public final class LeaseCommand implements Runnable {
             @Mixin ClientOptions options) {
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(id(lease)).build();
-        return options.run(client -> {
+        return options.perform(client -> {
             long revision = client.callMutating(LeaseGrpc.getLeaseRevokeMethod(), request)
                     .getHeader()
                     .getRevision();
             options.print(Json.object().put("revision", revision), "OK");
-            return ExitCode.CLEAN;
         });
     }
 
@@ -117,39 +110,25 @@ public final class LeaseCommand implements Runnable {
     }
 
     private void print(LeaseTimeToLiveResponse found, ClientOptions options) {
-        PrintWriter out = options.out();
         List<String> keys =
                 found.getKeysList().stream().map(ByteString::toStringUtf8).toList();
-        if (options.json()) {
-            ObjectNode json = described(found.getID())
-                    .put("ttlSeconds", found.getGrantedTTL())
-                    .put("leftSeconds", found.getTTL());
-            ArrayNode array = json.putArray("keys");
-            keys.forEach(array::add);
-            Json.print(out, json);
-            return;
-        }
-        out.println(found.getTTL() + " s of " + found.getGrantedTTL() + " s left");
-        TerminalEscaper shown = TerminalEscaper.onOutput();
-        keys.forEach(key -> out.println(shown.line(key)));
+        ObjectNode json = described(found.getID())
+                .put("ttlSeconds", found.getGrantedTTL())
+                .put("leftSeconds", found.getTTL());
+        keys.forEach(json.putArray("keys")::add);
+        String left = found.getTTL() + " s of " + found.getGrantedTTL() + " s left";
+        options.print(json, Stream.concat(Stream.of(left), keys.stream().map(TerminalEscaper.onOutput()::line)));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print the ids of all leases.")
     int list(@Mixin ClientOptions options) {
-        return options.run(client -> {
+        return options.perform(client -> {
             List<LeaseStatus> leases = client.callIdempotent(
                             LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
                     .getLeasesList();
-            PrintWriter out = options.out();
-            if (options.json()) {
-                ObjectNode json = Json.object();
-                ArrayNode array = json.putArray("leases");
-                leases.forEach(lease -> array.add(Long.toHexString(lease.getID())));
-                Json.print(out, json);
-            } else {
-                leases.forEach(lease -> out.println(Long.toHexString(lease.getID())));
-            }
-            return ExitCode.CLEAN;
+            options.printNames(
+                    "leases",
+                    leases.stream().map(it -> Long.toHexString(it.getID())).toList());
         });
     }
 

@@ -2,7 +2,6 @@ package dev.seaworthy.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.Version;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -12,15 +11,12 @@ import picocli.CommandLine.Parameters;
 /** {@code seaworthy lock}: holds a lock, by itself or for a program. */
 @Command(
         name = "lock",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = {
             "Wait for a lock in a running cluster and hold it until Ctrl-C, or while a program runs.",
             "Without a program, the key that stands for the lock is printed once it is held. A program finds it in "
                     + "SEAWORTHY_KEY, and in SEAWORTHY_REVISION a number that grows with every holder. If the lock is "
                     + "lost, the program and its descendants are killed. Options come before PROGRAM."
         },
-        footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the lock was lost.")
 public final class LockCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock, as UTF-8.")

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,9 +39,7 @@ import picocli.CommandLine.Spec;
         name = "member",
         description = "List and change the members of a running cluster.",
         commandListHeading = "%nCommands:%n",
-        footerHeading = "%nExit codes: ",
-        footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
-                + "member can be reached, or none leads.")
+        footer = ClientOptions.EXIT_CODES)
 public final class MemberCommand implements Runnable {
     private static final String ROW = "%6s %-10s %-8s %-28s %s%n";
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -62,15 +61,12 @@ public final class MemberCommand implements Runnable {
         if (group.isGiven()) {
             return new GroupMembers(group, options).list();
         }
-        return options.run(client -> {
-            MemberListRequest request =
-                    MemberListRequest.newBuilder().setLinearizable(true).build();
-            print(
-                    options,
-                    client.callIdempotent(ClusterGrpc.getMemberListMethod(), request)
-                            .getMembersList());
-            return ExitCode.CLEAN;
-        });
+        MemberListRequest request =
+                MemberListRequest.newBuilder().setLinearizable(true).build();
+        return printMembers(
+                options,
+                client -> client.callIdempotent(ClusterGrpc.getMemberListMethod(), request)
+                        .getMembersList());
     }
 
     @Command(
@@ -148,15 +144,12 @@ public final class MemberCommand implements Runnable {
         if (group.isGiven()) {
             return new GroupMembers(group, options).promote(id);
         }
-        return options.run(client -> {
-            MemberPromoteRequest request =
-                    MemberPromoteRequest.newBuilder().setID(id).build();
-            print(
-                    options,
-                    client.callMutating(ClusterGrpc.getMemberPromoteMethod(), request)
-                            .getMembersList());
-            return ExitCode.CLEAN;
-        });
+        MemberPromoteRequest request =
+                MemberPromoteRequest.newBuilder().setID(id).build();
+        return printMembers(
+                options,
+                client -> client.callMutating(ClusterGrpc.getMemberPromoteMethod(), request)
+                        .getMembersList());
     }
 
     @Command(
@@ -178,15 +171,11 @@ public final class MemberCommand implements Runnable {
         if (group.isGiven()) {
             return new GroupMembers(group, options).remove(id, force);
         }
-        return options.run(client -> {
-            MemberRemoveRequest request =
-                    MemberRemoveRequest.newBuilder().setID(id).build();
-            print(
-                    options,
-                    client.callMutating(ClusterGrpc.getMemberRemoveMethod(), request)
-                            .getMembersList());
-            return ExitCode.CLEAN;
-        });
+        MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
+        return printMembers(
+                options,
+                client -> client.callMutating(ClusterGrpc.getMemberRemoveMethod(), request)
+                        .getMembersList());
     }
 
     @Command(
@@ -210,14 +199,10 @@ public final class MemberCommand implements Runnable {
         if (group.isGiven()) {
             return new GroupMembers(group, options).replace(id, fresh);
         }
-        return options.run(client -> {
-            MemberPromoteRequest request = MemberPromoteRequest.newBuilder()
-                    .setID(fresh)
-                    .setReplaces(id)
-                    .build();
-            print(options, replace(client, request, options.timeout().toNanos()));
-            return ExitCode.CLEAN;
-        });
+        MemberPromoteRequest request =
+                MemberPromoteRequest.newBuilder().setID(fresh).setReplaces(id).build();
+        return printMembers(
+                options, client -> replace(client, request, options.timeout().toNanos()));
     }
 
     private static List<Member> replace(KvClient client, MemberPromoteRequest request, long nanos) {
@@ -254,20 +239,21 @@ public final class MemberCommand implements Runnable {
             @Mixin GroupOption group,
             @Mixin ClientOptions options) {
         group.reject("the addresses of hosts are in their configuration, so change that and restart them");
-        return options.run(client -> {
-            MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
-                    .setID(id)
-                    .addPeerURLs(options.urlOf(peer))
-                    .build();
-            print(
-                    options,
-                    client.callMutating(ClusterGrpc.getMemberUpdateMethod(), request)
-                            .getMembersList());
-            return ExitCode.CLEAN;
-        });
+        MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
+                .setID(id)
+                .addPeerURLs(options.urlOf(peer))
+                .build();
+        return printMembers(
+                options,
+                client -> client.callMutating(ClusterGrpc.getMemberUpdateMethod(), request)
+                        .getMembersList());
     }
 
-    private void print(ClientOptions options, List<Member> members) {
+    private static int printMembers(ClientOptions options, Function<KvClient, List<Member>> call) {
+        return options.perform(client -> print(options, call.apply(client)));
+    }
+
+    private static void print(ClientOptions options, List<Member> members) {
         if (options.json()) {
             ObjectNode json = Json.object();
             ArrayNode all = json.putArray("members");

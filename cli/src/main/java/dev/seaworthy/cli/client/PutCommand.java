@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.etcd.KVGrpc;
@@ -13,20 +12,15 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.service.ApiOptions;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code seaworthy put}: sets a key. */
-@Command(
-        name = "put",
-        description = "Set a key in a running cluster.",
-        footerHeading = "%nExit codes: ",
-        footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
-                + "member can be reached, or none leads.")
+@Command(name = "put", description = "Set a key in a running cluster.", footer = ClientOptions.EXIT_CODES)
 public final class PutCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
@@ -76,24 +70,17 @@ public final class PutCommand implements Callable<Integer> {
                 .setPrevKv(previous)
                 .setLease(lease == null ? 0 : LeaseCommand.id(lease))
                 .build();
-        return options.run(client -> {
-            PutResponse response = client.callMutating(KVGrpc.getPutMethod(), request);
-            PrintWriter out = options.out();
-            if (options.json()) {
-                ObjectNode json =
-                        Json.object().put("revision", response.getHeader().getRevision());
-                if (response.hasPrevKv()) {
-                    GetCommand.describe(json.putObject("previous"), response.getPrevKv());
-                }
-                Json.print(out, json);
-            } else {
-                out.println("OK");
-                if (response.hasPrevKv()) {
-                    out.println(TerminalEscaper.onOutput()
-                            .text(response.getPrevKv().getValue().toStringUtf8()));
-                }
-            }
-            return ExitCode.CLEAN;
-        });
+        return options.perform(client -> print(client.callMutating(KVGrpc.getPutMethod(), request)));
+    }
+
+    private void print(PutResponse response) {
+        ObjectNode json = Json.object().put("revision", response.getHeader().getRevision());
+        if (response.hasPrevKv()) {
+            GetCommand.describe(json.putObject("previous"), response.getPrevKv());
+            String value = response.getPrevKv().getValue().toStringUtf8();
+            options.print(json, Stream.of("OK", TerminalEscaper.onOutput().text(value)));
+        } else {
+            options.print(json, "OK");
+        }
     }
 }

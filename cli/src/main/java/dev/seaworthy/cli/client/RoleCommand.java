@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.etcd.AuthGrpc;
@@ -17,11 +16,8 @@ import dev.seaworthy.etcd.AuthRoleListRequest;
 import dev.seaworthy.etcd.AuthRoleRevokePermissionRequest;
 import dev.seaworthy.etcd.authpb.Permission;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.service.KvClient;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,10 +28,8 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy role}: what users may do. */
 @Command(
         name = "role",
-        mixinStandardHelpOptions = true,
         description = "Add, change and remove roles, which permit users to read or write keys.",
-        footerHeading = "%nExit codes: ",
-        footer = AuthCommand.EXIT_CODES)
+        footer = ClientOptions.EXIT_CODES)
 public final class RoleCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -71,8 +65,8 @@ public final class RoleCommand implements Runnable {
                 .setName(role)
                 .setPerm(Permission.newBuilder()
                         .setPermType(type(access))
-                        .setKey(KeyOptions.bytes(range.first()))
-                        .setRangeEnd(KeyOptions.bytes(range.end())))
+                        .setKey(ByteString.copyFrom(range.first()))
+                        .setRangeEnd(ByteString.copyFrom(range.end())))
                 .build();
         return AuthCommand.change(options, AuthGrpc.getRoleGrantPermissionMethod(), request);
     }
@@ -98,8 +92,8 @@ public final class RoleCommand implements Runnable {
         KeyRange range = keys.range(key);
         AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
                 .setRole(role)
-                .setKey(KeyOptions.bytes(range.first()))
-                .setRangeEnd(KeyOptions.bytes(range.end()))
+                .setKey(ByteString.copyFrom(range.first()))
+                .setRangeEnd(ByteString.copyFrom(range.end()))
                 .build();
         return AuthCommand.change(options, AuthGrpc.getRoleRevokePermissionMethod(), request);
     }
@@ -108,28 +102,24 @@ public final class RoleCommand implements Runnable {
     int show(@Parameters(paramLabel = "ROLE", description = "The role.") String role, @Mixin ClientOptions options) {
         AuthRoleGetRequest request =
                 AuthRoleGetRequest.newBuilder().setRole(role).build();
-        return options.run(client -> {
+        return options.perform(client -> {
             List<Permission> found =
                     client.callIdempotent(AuthGrpc.getRoleGetMethod(), request).getPermList();
-            PrintWriter out = options.out();
             ObjectNode json = Json.object();
             ArrayNode array = json.putArray("permissions");
             for (Permission permission : found) {
-                String access = permission.getPermType().name().toLowerCase(Locale.ROOT);
-                if (options.json()) {
-                    array.addObject()
-                            .put("access", access)
-                            .put("key", permission.getKey().toStringUtf8())
-                            .put("end", permission.getRangeEnd().toStringUtf8());
-                } else {
-                    out.println(access + " " + TerminalEscaper.onOutput().line(range(permission)));
-                }
+                array.addObject()
+                        .put("access", access(permission))
+                        .put("key", permission.getKey().toStringUtf8())
+                        .put("end", permission.getRangeEnd().toStringUtf8());
             }
-            if (options.json()) {
-                Json.print(out, json);
-            }
-            return ExitCode.CLEAN;
+            TerminalEscaper shown = TerminalEscaper.onOutput();
+            options.print(json, found.stream().map(it -> access(it) + " " + shown.line(range(it))));
         });
+    }
+
+    private static String access(Permission permission) {
+        return permission.getPermType().name().toLowerCase(Locale.ROOT);
     }
 
     private static String range(Permission permission) {
@@ -139,28 +129,9 @@ public final class RoleCommand implements Runnable {
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print the names of all roles.")
     int list(@Mixin ClientOptions options) {
-        return printNames(
+        AuthRoleListRequest request = AuthRoleListRequest.getDefaultInstance();
+        return options.perform(client -> options.printNames(
                 "roles",
-                options,
-                client -> client.callIdempotent(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance())
-                        .getRolesList());
-    }
-
-    /** @param kind what they are, as the name of a JSON field */
-    static int printNames(String kind, ClientOptions options, Function<KvClient, ? extends List<String>> found) {
-        return options.run(client -> {
-            List<String> names = found.apply(client);
-            PrintWriter out = options.out();
-            if (options.json()) {
-                ObjectNode json = Json.object();
-                ArrayNode array = json.putArray(kind);
-                names.forEach(array::add);
-                Json.print(out, json);
-            } else {
-                TerminalEscaper shown = TerminalEscaper.onOutput();
-                names.forEach(each -> out.println(shown.line(each)));
-            }
-            return ExitCode.CLEAN;
-        });
+                client.callIdempotent(AuthGrpc.getRoleListMethod(), request).getRolesList()));
     }
 }

@@ -39,12 +39,10 @@ import picocli.CommandLine.Spec;
                 + "take a snapshot on their own disks.",
         subcommands = {SnapshotSaveCommand.class, SnapshotRestoreCommand.class},
         commandListHeading = "%nCommands:%n",
-        footerHeading = "%nExit codes: ",
         footer = "0 success, or valid; 1 the file is not a valid snapshot, or some groups lack their data;"
                 + " 2 bad usage; 3 a group may or may "
                 + "not be restored; 4 no member can be reached, or none leads.")
 public final class SnapshotCommand implements Runnable {
-
     static final String SKIP_HASH_CHECK =
             "Use the file even if its checksum is wrong. Not needed for etcd's member/snap/db, which has none.";
 

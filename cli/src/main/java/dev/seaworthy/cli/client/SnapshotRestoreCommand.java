@@ -37,7 +37,6 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy snapshot restore}. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description = {
             "Create a new cluster with the state in FILE. The original cluster is not affected; clients must "
                     + "not use both.",

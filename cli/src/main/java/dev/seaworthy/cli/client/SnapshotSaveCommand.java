@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy snapshot save}. */
 @Command(
         name = "save",
-        mixinStandardHelpOptions = true,
         description = "Write the complete state of a running cluster to FILE, including every write "
                 + "acknowledged so far. The file gets its name when its checksum has been verified.")
 final class SnapshotSaveCommand implements Callable<Integer> {

@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
                     + "has not applied yet.",
             "Without --group, a host of many groups reports the numbers of its replicas."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 all answer, know a leader and report no problem, 1 one of them does not, 2 bad "
                 + "usage, or a user is required; with --cluster: 4 no member can be reached.")
 public final class StatusCommand implements Callable<Integer> {
@@ -62,7 +61,7 @@ public final class StatusCommand implements Callable<Integer> {
         group.reject("hosts do not know each other's client addresses, so omit --cluster and list all in --endpoints");
         List<HostPort> everywhere = new ArrayList<>();
         List<Long> silent = new ArrayList<>();
-        int code = options.run(client -> {
+        int code = options.perform(client -> {
             MemberListRequest whateverItKnows = MemberListRequest.getDefaultInstance();
             HostPortConverter reading = new HostPortConverter();
             for (Member member : client.callIdempotent(ClusterGrpc.getMemberListMethod(), whateverItKnows)
@@ -73,7 +72,6 @@ public final class StatusCommand implements Callable<Integer> {
                     everywhere.add(reading.convert(member.getClientURLs(0)));
                 }
             }
-            return ExitCode.CLEAN;
         });
         return code == ExitCode.CLEAN ? fetchStatuses(everywhere, silent) : code;
     }

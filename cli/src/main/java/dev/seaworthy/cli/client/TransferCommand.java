@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "transfer",
         description = "Transfer the leadership of a running cluster to another voter.",
-        footerHeading = "%nExit codes: ",
         footer = "0 success, 2 refused, 4 no member can be reached, none leads, or the target did not "
                 + "take over in time.")
 public final class TransferCommand implements Callable<Integer> {
@@ -50,13 +49,10 @@ public final class TransferCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (group.isGiven()) {
-            return options.run(this::transferGroup);
+            return options.perform(this::transferGroup);
         }
         Plan[] plan = new Plan[1];
-        int code = options.run(client -> {
-            plan[0] = plan(client);
-            return ExitCode.CLEAN;
-        });
+        int code = options.perform(client -> plan[0] = plan(client));
         if (code != ExitCode.CLEAN) {
             return code;
         }
@@ -74,7 +70,7 @@ public final class TransferCommand implements Callable<Integer> {
         });
     }
 
-    private int transferGroup(KvClient client) {
+    private void transferGroup(KvClient client) {
         if (target != null && target < 1) {
             throw new BadInputException("node ids begin at 1, not at " + target);
         }
@@ -84,7 +80,6 @@ public final class TransferCommand implements Callable<Integer> {
                 .build();
         GroupTransferResponse done = client.callIdempotent(GroupsGrpc.getTransferMethod(), request);
         printResult(done.getFrom(), done.getTo());
-        return ExitCode.CLEAN;
     }
 
     private Plan plan(KvClient client) {

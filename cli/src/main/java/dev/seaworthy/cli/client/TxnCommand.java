@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
             "",
             "  get key"
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 the conditions held, 1 they did not, 2 refused, 3 unknown: the change may have "
                 + "been made, 4 not done: no member can be reached, or none leads.")
 public final class TxnCommand implements Callable<Integer> {

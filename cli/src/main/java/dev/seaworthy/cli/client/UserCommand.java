@@ -28,11 +28,9 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy user}: manages users. */
 @Command(
         name = "user",
-        mixinStandardHelpOptions = true,
         description =
                 "Add, change and remove users. They matter while authentication is enabled: see 'seaworthy auth'.",
-        footerHeading = "%nExit codes: ",
-        footer = AuthCommand.EXIT_CODES)
+        footer = ClientOptions.EXIT_CODES)
 public final class UserCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -129,19 +127,16 @@ public final class UserCommand implements Runnable {
     int show(@Parameters(paramLabel = "NAME", description = "The user.") String name, @Mixin ClientOptions options) {
         AuthUserGetRequest request =
                 AuthUserGetRequest.newBuilder().setName(name).build();
-        return RoleCommand.printNames(
+        return options.perform(client -> options.printNames(
                 "roles",
-                options,
-                client -> client.callIdempotent(AuthGrpc.getUserGetMethod(), request)
-                        .getRolesList());
+                client.callIdempotent(AuthGrpc.getUserGetMethod(), request).getRolesList()));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print the names of all users.")
     int list(@Mixin ClientOptions options) {
-        return RoleCommand.printNames(
+        AuthUserListRequest request = AuthUserListRequest.getDefaultInstance();
+        return options.perform(client -> options.printNames(
                 "users",
-                options,
-                client -> client.callIdempotent(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance())
-                        .getUsersList());
+                client.callIdempotent(AuthGrpc.getUserListMethod(), request).getUsersList()));
     }
 }

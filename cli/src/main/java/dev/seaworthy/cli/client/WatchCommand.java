@@ -1,11 +1,11 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
-import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
@@ -23,14 +23,11 @@ import picocli.CommandLine.Parameters;
 /** {@code seaworthy watch}: prints changes of keys as they happen. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = {
             "Print every change of a key in a running cluster, until Ctrl-C.",
             "Each line has the revision, 'put' or 'delete', the key and the value, with tabs between them. When a "
                     + "member fails, the watch goes on at the next endpoint, without losing or repeating changes."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 ended by --count, 2 refused, the revision has been compacted, or another cluster answers, as after "
                 + "a restore.")
 public final class WatchCommand implements Callable<Integer> {
@@ -61,8 +58,8 @@ public final class WatchCommand implements Callable<Integer> {
     public Integer call() {
         KeyRange range = keys.range(key);
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
-                .setKey(KeyOptions.bytes(range.first()))
-                .setRangeEnd(KeyOptions.bytes(range.end()))
+                .setKey(ByteString.copyFrom(range.first()))
+                .setRangeEnd(ByteString.copyFrom(range.end()))
                 .setStartRevision(revision)
                 .setPrevKv(previous)
                 .build();

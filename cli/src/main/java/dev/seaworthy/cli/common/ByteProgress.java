@@ -5,14 +5,12 @@ import java.io.PrintWriter;
 
 /** Shows on standard error how many bytes a long command has processed. Called by one thread at a time. */
 public final class ByteProgress implements BackupProgress, AutoCloseable {
-    private static final long PLAIN_LINE_NANOS = 10_000_000_000L;
-
     private final ProgressLine line;
     private long bytes;
 
     /** One that begins now. */
     public ByteProgress(PrintWriter err, CommandContext context) {
-        line = new ProgressLine(err, context.errorIsTerminal(), context.nanoTime(), PLAIN_LINE_NANOS);
+        line = new ProgressLine(err, context);
     }
 
     @Override

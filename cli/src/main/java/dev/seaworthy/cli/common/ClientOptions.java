@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.node.transport.HostPort;
@@ -11,9 +12,11 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -21,6 +24,11 @@ import picocli.CommandLine.Spec;
 
 /** Whom a client command asks, and how. */
 public final class ClientOptions {
+    /** The footer of a command that changes something. */
+    public static final String EXIT_CODES =
+            "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
+                    + "member can be reached, or none leads.";
+
     /**
      * It logs members that cannot be reached with stack traces; the command says so in a line. Kept from collection.
      */
@@ -101,6 +109,26 @@ public final class ClientOptions {
     /** Prints a result in the form that was asked for. */
     public void print(JsonNode asJson, String asLine) {
         out().println(json ? Json.text(asJson) : asLine);
+    }
+
+    /** The same for a result of any number of lines. */
+    public void print(JsonNode asJson, Stream<String> asLines) {
+        (json ? Stream.of(Json.text(asJson)) : asLines).forEach(out()::println);
+    }
+
+    /** Prints a list of names: each on a line, or as this array of a JSON object. */
+    public void printNames(String field, List<String> names) {
+        ObjectNode object = Json.object();
+        names.forEach(object.putArray(field)::add);
+        print(object, names.stream().map(TerminalEscaper.onOutput()::line));
+    }
+
+    /** As {@link #run}, for a body that has succeeded if it returns. */
+    public int perform(Consumer<KvClient> body) {
+        return run(client -> {
+            body.accept(client);
+            return ExitCode.CLEAN;
+        });
     }
 
     /** Runs the body of the command; a failure is reported in one line and by the exit code. */

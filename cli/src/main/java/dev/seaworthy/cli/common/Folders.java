@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The folders that commands create for what they write, and remove afterwards. */
+/** The folders and files that commands create for what they write, and remove afterwards. */
 public final class Folders {
     private Folders() {}
 
@@ -21,6 +21,19 @@ public final class Folders {
             throw new BadInputException(
                     "cannot create the folder " + folder + ": the name is taken, or the parent folder is not writable",
                     failure);
+        }
+    }
+
+    /**
+     * Writes a text file, in place of an earlier one.
+     *
+     * @throws BadInputException if that is impossible
+     */
+    public static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException failure) {
+            throw new BadInputException("cannot write " + file + ": " + failure.getMessage(), failure);
         }
     }
 

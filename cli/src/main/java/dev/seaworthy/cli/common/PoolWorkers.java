@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.common;
 
 import dev.seaworthy.checker.Workers;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -14,11 +15,7 @@ public final class PoolWorkers implements Workers, AutoCloseable {
 
     /** A pool of so many threads, which end with the JVM if nothing else keeps it. */
     public PoolWorkers(int threads) {
-        pool = Executors.newFixedThreadPool(threads, task -> {
-            Thread thread = new Thread(task, "check");
-            thread.setDaemon(true);
-            return thread;
-        });
+        pool = Executors.newFixedThreadPool(threads, DaemonThreads.factory("check"));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
  */
 public final class ProgressLine {
     private static final String ERASE_LINE = "\r\u001b[K";
+    private static final long PLAIN_LINE_NANOS = 10_000_000_000L;
     private static final long REDRAW_NANOS = 100_000_000L;
 
     private final PrintWriter out;
@@ -34,6 +35,11 @@ public final class ProgressLine {
         this.everyNanos = terminal ? REDRAW_NANOS : plainLineNanos;
         start = nanoTime.getAsLong();
         lastShown = start;
+    }
+
+    /** One that begins now on a command's standard error, with a plain line every ten seconds. */
+    public ProgressLine(PrintWriter err, CommandContext context) {
+        this(err, context.errorIsTerminal(), context.nanoTime(), PLAIN_LINE_NANOS);
     }
 
     /** Makes the first plain line due after this time, if that is sooner. */

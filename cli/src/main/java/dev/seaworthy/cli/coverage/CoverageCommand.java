@@ -27,7 +27,6 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,7 +38,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "coverage",
         description = "Run seeds, and count the branches of the production code that they execute.",
-        footerHeading = "%nExit codes: ",
         footer = "0 no violation, 1 a seed has a violation, 2 bad usage.")
 public final class CoverageCommand implements Callable<Integer> {
     private static final int JOBS_MAX = 1_024;
@@ -110,11 +108,7 @@ public final class CoverageCommand implements Callable<Integer> {
     /** Returns whether all are clean. */
     boolean runSeeds(CoverageRun run) {
         AtomicLong next = new AtomicLong(seeds.from());
-        ProgressLine progress = new ProgressLine(
-                spec.commandLine().getErr(),
-                commandContext.errorIsTerminal(),
-                commandContext.nanoTime(),
-                TimeUnit.SECONDS.toNanos(10));
+        ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), commandContext);
         Runnable job = () -> {
             for (long seed = next.getAndIncrement(); seed <= seeds.to(); seed = next.getAndIncrement()) {
                 runSeed(run, seed);

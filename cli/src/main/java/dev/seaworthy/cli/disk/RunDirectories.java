@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.disk;
 
+import dev.seaworthy.cli.common.ShutdownHook;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +26,7 @@ final class RunDirectories implements AutoCloseable {
     private final Path root;
     private final boolean made;
     private final ConcurrentSkipListSet<Long> kept = new ConcurrentSkipListSet<>();
-    private final Thread hook = new Thread(this::removeAll, "seaworthy-remove");
+    private final ShutdownHook hook;
 
     private RunDirectories(Path root, boolean made) {
         this.root = root;
@@ -34,7 +35,7 @@ final class RunDirectories implements AutoCloseable {
             // Once for all of them: beside each store it would be gone with the first run.
             System.setProperty(LIBRARY_PROPERTY, root.resolve(LIBRARY).toString());
         }
-        Runtime.getRuntime().addShutdownHook(hook);
+        hook = new ShutdownHook(this::removeAll);
     }
 
     /** In a new directory, in memory where there is enough of it: the disks of a run need no durable place. */
@@ -105,11 +106,7 @@ final class RunDirectories implements AutoCloseable {
             System.clearProperty(LIBRARY_PROPERTY);
         }
         removeAll();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException endingAlready) {
-            // Then it is the hook's turn, which finds nothing left to do.
-        }
+        hook.remove();
     }
 
     private synchronized void removeAll() {

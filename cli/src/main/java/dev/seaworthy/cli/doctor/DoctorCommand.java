@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
                     + "releases. All runs must be the same, event for event.",
             "The JVM without a compiler takes several seconds per seed."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 all runs are the same, 1 they are not, 2 bad usage, or a JVM does not start.")
 public final class DoctorCommand implements Callable<Integer> {
     private final CommandContext commandContext;

@@ -7,14 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs our own command line in a JVM of its own, with the classes of this process. For any number of threads. */
-public final class ForkedJvm {
-    private final Class<?> main;
-
-    /** Forks that begin in this class. */
-    public ForkedJvm(Class<?> main) {
-        this.main = main;
-    }
-
+public record ForkedJvm(Class<?> main) {
     /**
      * What a command prints, line by line.
      *

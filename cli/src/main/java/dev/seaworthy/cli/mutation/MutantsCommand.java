@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
         name = "mutants",
         description = "Make small mistakes in engine, storage, store and server, drawn at random, and count "
                 + "how many of them the simulator finds.",
-        footerHeading = "%nExit codes: ",
         footer = "0 all killed or equivalent, 1 a mutant survived, 2 bad usage.")
 public final class MutantsCommand implements Callable<Integer> {
     private static final int SEEDS_MAX = 1_000_000;

@@ -4,6 +4,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.cli.common.ShutdownHook;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -25,7 +25,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         description = "Run a cluster on this machine, with one process for each node, until SIGTERM or " + "SIGINT.",
-        footerHeading = "%nExit codes: ",
         footer = "0 stopped by a signal, or the demonstration succeeded; 1 a node has ended, there is "
                 + "no leader, or something was lost; 2 bad usage; 130 or 143 a signal ended the demonstration.")
 public final class ClusterCommand implements Callable<Integer> {
@@ -39,6 +38,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     /** Whether a signal has stopped the cluster, in which case node exits are expected. */
     private final AtomicBoolean signalled = new AtomicBoolean();
+
+    private boolean stopped;
 
     @Spec
     private CommandSpec spec;
@@ -71,47 +72,36 @@ public final class ClusterCommand implements Callable<Integer> {
         }
         Path folder = data != null ? data : Files.createTempDirectory("seaworthy-cluster-");
         LocalCluster cluster = LocalCluster.atUsualPorts(folder, nodes);
-        CountDownLatch over = new CountDownLatch(1);
-        Thread hook = new Thread(() -> stopOnSignal(cluster, folder, over), "seaworthy-stop");
-        Runtime.getRuntime().addShutdownHook(hook);
+
+        ShutdownHook hook = new ShutdownHook(() -> stopOnSignal(cluster, folder));
         try {
             cluster.startAll();
             return run(cluster);
         } finally {
-            stop(cluster, folder, over);
-            removeShutdownHook(hook);
+            stop(cluster, folder);
+            hook.remove();
         }
     }
 
     /** In a hook the JVM ends with the code of the signal; an orderly stop is a success, except of a demonstration. */
-    private void stopOnSignal(LocalCluster cluster, Path folder, CountDownLatch over) {
+    private void stopOnSignal(LocalCluster cluster, Path folder) {
         signalled.set(true);
-        stop(cluster, folder, over);
+        stop(cluster, folder);
         if (!demo) {
             Runtime.getRuntime().halt(ExitCode.CLEAN);
         }
     }
 
     /** Runs once, on the signal or on the normal exit, whichever comes first. */
-    private void stop(LocalCluster cluster, Path folder, CountDownLatch over) {
-        synchronized (over) {
-            if (over.getCount() == 0) {
-                return;
-            }
-            cluster.close();
-            if (data == null && !logsNamed) {
-                Folders.remove(folder);
-            }
-            over.countDown();
+    private synchronized void stop(LocalCluster cluster, Path folder) {
+        if (stopped) {
+            return;
         }
-    }
-
-    private static void removeShutdownHook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException endingAlready) {
-            // Then it is the hook that has stopped everything.
+        cluster.close();
+        if (data == null && !logsNamed) {
+            Folders.remove(folder);
         }
+        stopped = true;
     }
 
     private int run(LocalCluster cluster) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ShutdownHook;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
@@ -39,8 +40,7 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
      * @throws BadInputException if this node cannot become a member
      */
     void run(BiConsumer<Path, AuthState> onFounding, Runnable onSignal) throws InterruptedException {
-        Thread hook = new Thread(onSignal, "seaworthy-stop");
-        Runtime.getRuntime().addShutdownHook(hook);
+        ShutdownHook hook = new ShutdownHook(onSignal);
         try {
             new MemberBootstrap(options, address, existing, LogStoreKind.LEVELDB, Optional.empty())
                     .run(onFounding)
@@ -52,11 +52,7 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
         } catch (IOException | IllegalArgumentException e) {
             throw new BadInputException("cannot start: " + e.getMessage(), e);
         } finally {
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException shuttingDown) {
-                // The hook ends the process.
-            }
+            hook.remove();
         }
     }
 

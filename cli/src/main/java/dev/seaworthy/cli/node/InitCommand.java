@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
                     + "there with 'seaworthy node --config node.properties'.",
             "With --join, create the folder of one node that was added with 'seaworthy member " + "add'."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 created, 2 bad usage, or they exist already. With --join: 3 the cluster may or "
                 + "may not have registered the node's disk: try again, 4 no member can be reached.")
 public final class InitCommand implements Callable<Integer> {

@@ -43,20 +43,12 @@ public final class LocalCluster implements AutoCloseable {
     /** How the processes of a cluster are started. */
     public interface Launch {
         /** As this process was, with nothing but a configuration file. */
-        Launch PLAIN = new Launch() {
-            @Override
-            public String classPath() {
-                return System.getProperty("java.class.path");
-            }
-
-            @Override
-            public List<String> options(long node) {
-                return List.of();
-            }
-        };
+        Launch PLAIN = node -> List.of();
 
         /** Where the node's classes are. */
-        String classPath();
+        default String classPath() {
+            return System.getProperty("java.class.path");
+        }
 
         /** The command-line options of this node, in addition to its configuration file. */
         List<String> options(long node);

@@ -39,7 +39,6 @@ import picocli.CommandLine.Spec;
             "Instead of --data, --peers and --clients, a node accepts etcd's flags and ETCD_* variables, such as "
                     + "--name, --data-dir and --initial-cluster; see docs/operators/etcd-flags.md."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 stopped by a signal or removed, 1 its disk failed or it detected an internal inconsistency, "
                 + "2 bad usage, or it cannot start. SEAWORTHY_HALT_CODE replaces 1, with which JVMs end, too.")
 public final class NodeCommand implements Callable<Integer> {
@@ -168,20 +167,7 @@ public final class NodeCommand implements Callable<Integer> {
     private void watchInput() {
         if (options.stopAtEndOfInput && !watchesInput) {
             watchesInput = true;
-            Thread watch = new Thread(NodeCommand::exitAtEndOfInput, "seaworthy-input");
-            watch.setDaemon(true);
-            watch.start();
+            EndOfInput.watch();
         }
-    }
-
-    private static void exitAtEndOfInput() {
-        try {
-            while (System.in.read() >= 0) {
-                // What is written there means nothing.
-            }
-        } catch (IOException gone) {
-            // As good as its end.
-        }
-        System.exit(ExitCode.CLEAN);
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.node;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -66,16 +67,9 @@ final class NodeConfigKeys {
 
     /** The known name that takes the fewest changes of letters to become this one; what a slip was meant to be. */
     static String nearest(String unknown, List<String> known) {
-        String nearest = "";
-        int least = Integer.MAX_VALUE;
-        for (String candidate : known) {
-            int distance = editDistance(unknown, candidate);
-            if (distance < least) {
-                least = distance;
-                nearest = candidate;
-            }
-        }
-        return nearest;
+        return known.stream()
+                .min(Comparator.comparingInt(it -> editDistance(unknown, it)))
+                .orElse("");
     }
 
     /** How many letters have to be put in, left out or exchanged. */

@@ -37,7 +37,6 @@ import picocli.CommandLine.Option;
                     + "--all-groups. The catalog of hosts is recovered on a stopped one, with --group 0, "
                     + "--data and --lost."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 recovered; 1 some groups were not recovered; 2 bad usage, not confirmed, or the data cannot be "
                 + "used, and it was not changed; 3 the outcome is unknown: repeat the command; "
                 + "4 no host can be reached.")

@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "storage",
         description = "Examine the data directory of a stopped node or host, or migrate or upgrade a node's log.",
-        footerHeading = "%nExit codes: ",
         footer = "0 clean or torn, 1 damaged or amnesia, 2 bad usage, not a data directory, or in use.")
 public final class StorageCommand implements Runnable {
     private static final String ONE_GROUP = "On a host: only this group, in detail; 0 is the catalog.";
@@ -85,7 +84,6 @@ public final class StorageCommand implements Runnable {
                 "Needs space for a second copy of the log. If it is interrupted, the node can start all "
                         + "the same; repeat the command to complete it."
             },
-            footerHeading = "%nExit codes: ",
             footer = "0 the log is in that store, 2 bad usage, or the data is in use, is damaged or cannot be "
                     + "written.")
     int migrate(
@@ -118,7 +116,6 @@ public final class StorageCommand implements Runnable {
             mixinStandardHelpOptions = true,
             description =
                     "Give a log in LevelDB the faster format of new nodes, which 0.3.0 and earlier releases refuse.",
-            footerHeading = "%nExit codes: ",
             footer = "0 the log has the newest format, 2 bad usage, or the data is in use, is damaged or cannot be "
                     + "written.")
     int upgrade(@Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {

@@ -16,21 +16,13 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** A campaign's result for people: two columns, then what broke. */
-public final class CampaignSummary {
+public record CampaignSummary(PrintWriter out, AnsiStyle style) {
     private static final int VIOLATIONS_SHOWN_MAX = 5;
 
     /** Fewer seeds miss most probes. */
     private static final int PROBES_SEEDS_MIN = 100;
 
     private static final String INDENT = "  ";
-
-    private final PrintWriter out;
-    private final AnsiStyle style;
-
-    public CampaignSummary(PrintWriter out, AnsiStyle style) {
-        this.out = out;
-        this.style = style;
-    }
 
     /** Prints the totals, and what was done with directories, where disks were such. */
     void printTotals(CampaignResult result, Optional<DirectoryCounts> directories) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.sim;
 
 import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,12 +30,10 @@ final class CostProfile implements AutoCloseable {
     static final String LINEARIZABILITY = "linearizability";
 
     private final TreeMap<String, Long> samples = new TreeMap<>();
-    private final Thread watcher = new Thread(this::watch, "cost");
+    private final Thread watcher = DaemonThreads.daemon("cost", this::watch);
     private volatile boolean closed;
 
-    private CostProfile() {
-        watcher.setDaemon(true);
-    }
+    private CostProfile() {}
 
     /** Begins to look. */
     static CostProfile begin() {

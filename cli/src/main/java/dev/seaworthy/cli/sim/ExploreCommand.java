@@ -6,7 +6,9 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.DurationConverter;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.common.Heap;
+import dev.seaworthy.cli.common.JobsOption;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.PoolWorkers;
@@ -44,10 +46,8 @@ import picocli.CommandLine.Spec;
             "Try every schedule of a small cluster of consensus cores, shortest first.",
             "Counts are upper bounds for all nodes together: at most 15, and 0 unless a default is given."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 complete without a violation, 1 a property was violated, 2 bad usage, 3 out of time or memory.")
 public final class ExploreCommand implements Callable<Integer> {
-    private static final long PLAIN_LINE_NANOS = 10_000_000_000L;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final CommandContext commandContext;
@@ -75,8 +75,8 @@ public final class ExploreCommand implements Callable<Integer> {
             description = "Stop after this time, such as 60s or 10m; default: no limit.")
     private Duration time;
 
-    @Option(names = "--jobs", paramLabel = "J", description = "Number of threads; default: one per core.")
-    private Integer jobs;
+    @Mixin
+    private JobsOption jobs;
 
     @Option(
             names = {"-o", "--out"},
@@ -93,16 +93,13 @@ public final class ExploreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        int threads = jobs.threads(commandContext);
         Bounds bounds = checkedBounds();
         Set<Reduction> reductions = reductions();
         Explorer explorer = zoo.explorer(commandContext);
-        ProgressLine line = new ProgressLine(
-                spec.commandLine().getErr(),
-                commandContext.errorIsTerminal(),
-                commandContext.nanoTime(),
-                PLAIN_LINE_NANOS);
+        ProgressLine line = new ProgressLine(spec.commandLine().getErr(), commandContext);
         Exploration result;
-        try (PoolWorkers workers = new PoolWorkers(jobs == null ? commandContext.cores() : jobs)) {
+        try (PoolWorkers workers = new PoolWorkers(threads)) {
             result = explorer.explore(bounds, reductions, workers, coverage -> shouldContinue(line, coverage));
         } finally {
             line.erase();
@@ -113,8 +110,7 @@ public final class ExploreCommand implements Callable<Integer> {
             print(bounds, result, line.nanos());
         }
         if (result.counterexample() != null && file != null) {
-            ScheduleCommands.write(
-                    file, ScheduleJson.write(result.counterexample().made()));
+            Folders.write(file, ScheduleJson.write(result.counterexample().made()));
         }
         return switch (result.ending()) {
             case COMPLETE -> ExitCode.CLEAN;
@@ -124,9 +120,6 @@ public final class ExploreCommand implements Callable<Integer> {
     }
 
     private Bounds checkedBounds() {
-        if (jobs != null && jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
-        }
         if (file != null
                 && (Files.isDirectory(file)
                         || !Files.isDirectory(file.toAbsolutePath().getParent()))) {

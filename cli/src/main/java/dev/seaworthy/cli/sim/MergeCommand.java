@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "merge",
         description = "Combine the results of shards, as if one machine had run all their seeds.",
-        footerHeading = "%nExit codes: ",
         footer = "0 complete and no violation, 1 a property was violated, 2 the files do not belong "
                 + "together, 3 no violation, but seeds are missing.")
 public final class MergeCommand implements Callable<Integer> {

@@ -2,8 +2,7 @@ package dev.seaworthy.cli.sim;
 
 import dev.seaworthy.cli.common.PoolWorkers;
 import dev.seaworthy.sim.shrink.CandidateSearch;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collections;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
@@ -24,17 +23,14 @@ final class ParallelCandidateSearch implements CandidateSearch, AutoCloseable {
     public int first(int count, IntPredicate question) {
         AtomicInteger next = new AtomicInteger();
         AtomicInteger smallest = new AtomicInteger(count);
-        List<Runnable> askers = new ArrayList<>();
-        for (int i = 0; i < Math.min(threads, count); i++) {
-            askers.add(() -> {
-                for (int number = next.getAndIncrement(); number < smallest.get(); number = next.getAndIncrement()) {
-                    if (question.test(number)) {
-                        smallest.accumulateAndGet(number, Math::min);
-                    }
+        Runnable asker = () -> {
+            for (int number = next.getAndIncrement(); number < smallest.get(); number = next.getAndIncrement()) {
+                if (question.test(number)) {
+                    smallest.accumulateAndGet(number, Math::min);
                 }
-            });
-        }
-        pool.runAll(askers);
+            }
+        };
+        pool.runAll(Collections.nCopies(Math.min(threads, count), asker));
         return smallest.get() == count ? -1 : smallest.get();
     }
 

@@ -45,7 +45,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "replay",
         description = "Run one seed, scenario or schedule again: the same run, with the same hash.",
-        footerHeading = "%nExit codes: ",
         footer = "0 no violation, 1 a property was violated, 2 bad usage or a scenario that cannot be read.")
 public final class ReplayCommand implements Callable<Integer> {
     private final CommandContext commandContext;

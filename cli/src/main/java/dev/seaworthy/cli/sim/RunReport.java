@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.sim;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.zoo.ZooOption;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.Runs;
@@ -10,8 +11,6 @@ import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.FaultNecessity;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +36,7 @@ record RunReport(Path page, ZooOption zoo, Runs runs) {
         String command = "./seaworthy replay " + page.getFileName() + zoo.asArguments();
         RunFindings findings =
                 new RunFindings(scenario, violation, command, zoo.bug(), needs, removedFaults(before, scenario));
-        try {
-            Files.writeString(page, ReportPage.of(recorder.recording(), findings));
-        } catch (IOException failure) {
-            throw new BadInputException("cannot write " + page + ": " + failure.getMessage(), failure);
-        }
+        Folders.write(page, ReportPage.of(recorder.recording(), findings));
     }
 
     private static List<String> removedFaults(Scenario before, Scenario after) {

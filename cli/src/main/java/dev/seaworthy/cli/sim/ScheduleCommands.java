@@ -1,9 +1,9 @@
 package dev.seaworthy.cli.sim;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.TerminalEscaper;
@@ -22,9 +22,7 @@ import dev.seaworthy.sim.schedule.ScheduleJson;
 import dev.seaworthy.sim.schedule.ScheduleShrinker;
 import dev.seaworthy.sim.story.Story;
 import dev.seaworthy.sim.story.TracedRun;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -108,14 +106,6 @@ final class ScheduleCommands {
                         .put("story", violated.story().words());
     }
 
-    static void write(Path file, String text) {
-        try {
-            Files.writeString(file, text);
-        } catch (IOException failure) {
-            throw new BadInputException("cannot write " + file + ": " + failure.getMessage(), failure);
-        }
-    }
-
     private ReplayResult run(ClusterSchedule schedule, RunRecorder recorder) {
         ReplayResult replayed = explorer.replay(schedule, recorder);
         if (html != null) {
@@ -123,7 +113,7 @@ final class ScheduleCommands {
             String again = "./seaworthy replay " + html.getFileName() + zoo.asArguments();
             RunFindings findings = new RunFindings(
                     RunSubject.of(schedule, recording), violation(replayed), again, zoo.bug(), List.of(), List.of());
-            write(html, ReportPage.of(recording, findings));
+            Folders.write(html, ReportPage.of(recording, findings));
         }
         return replayed;
     }

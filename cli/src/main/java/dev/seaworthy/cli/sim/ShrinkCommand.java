@@ -3,6 +3,7 @@ package dev.seaworthy.cli.sim;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.JobsOption;
 import dev.seaworthy.cli.zoo.ZooOption;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.report.RunRecorder;
@@ -23,14 +24,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code seaworthy shrink}: the smallest scenario that fails as this one does. */
 @Command(
         name = "shrink",
         description = "Reduce a failing scenario to the smallest one that still fails in the same way.",
-        footerHeading = "%nExit codes: ",
         footer = "0 shrunk, 1 the scenario does not fail, 2 bad usage or a scenario that cannot be read.")
 public final class ShrinkCommand implements Callable<Integer> {
     private final CommandContext commandContext;
@@ -57,8 +56,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Mixin
     private ZooOption zoo;
 
-    @Option(names = "--jobs", paramLabel = "J", description = "Number of threads; default: one per core.")
-    private Integer jobs;
+    @Mixin
+    private JobsOption jobs;
 
     public ShrinkCommand(CommandContext commandContext) {
         this.commandContext = commandContext;
@@ -66,9 +65,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (jobs != null && jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
-        }
+        int threads = jobs.threads(commandContext);
         Optional<ClusterSchedule> schedule = what.schedule(spec.commandLine());
         if (schedule.isPresent()) {
             return new ScheduleCommands(commandContext, spec.commandLine(), zoo, html)
@@ -80,8 +77,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         ShrinkProgressLine line =
                 new ShrinkProgressLine(err, commandContext.nanoTime(), commandContext.errorIsTerminal());
         Optional<ShrinkResult> shrunk;
-        try (ParallelCandidateSearch probe =
-                new ParallelCandidateSearch(jobs == null ? commandContext.cores() : jobs)) {
+        try (ParallelCandidateSearch probe = new ParallelCandidateSearch(threads)) {
             shrunk = new Shrinker(runs, probe, line, Shrinker.TRIES_MAX).shrink(scenario);
         } finally {
             line.erase();

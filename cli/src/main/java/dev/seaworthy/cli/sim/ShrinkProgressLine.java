@@ -6,7 +6,6 @@ import dev.seaworthy.sim.scenario.Departures;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.ShrinkProgress;
 import dev.seaworthy.sim.shrink.ShrinkResult;
-import dev.seaworthy.zoo.ZooShrink;
 import java.io.PrintWriter;
 import java.util.function.LongSupplier;
 
@@ -52,7 +51,7 @@ final class ShrinkProgressLine implements ShrinkProgress {
     private static String size(Scenario scenario) {
         return NumberFormats.count(scenario.faults().size(), "fault") + ", "
                 + NumberFormats.count(scenario.actions().size(), "action") + ", "
-                + NumberFormats.count(ZooShrink.operations(scenario), "operation") + ", "
+                + NumberFormats.count(scenario.operationCount(), "operation") + ", "
                 + NumberFormats.count(scenario.nodes(), "node");
     }
 }

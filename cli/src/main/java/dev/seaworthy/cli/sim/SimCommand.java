@@ -11,6 +11,7 @@ import dev.seaworthy.cli.common.AnsiStyle;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.DurationConverter;
+import dev.seaworthy.cli.common.JobsOption;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.disk.DirectoryCounts;
@@ -42,7 +43,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sim",
         description = "Run many seeded simulations of a whole cluster under faults, and check each of them.",
-        footerHeading = "%nExit codes: ",
         footer = {
             "0 no violation, 1 a property was violated, 2 bad usage, 3 no violation, but --time was up before the "
                     + "last seed, or before the first.",
@@ -71,8 +71,8 @@ public final class SimCommand implements Callable<Integer> {
     @Mixin
     private PortfolioOptions options;
 
-    @Option(names = "--jobs", paramLabel = "J", description = "Number of threads; default: one per core.")
-    private Integer jobs;
+    @Mixin
+    private JobsOption jobs;
 
     @Option(
             names = "--time",
@@ -288,9 +288,7 @@ public final class SimCommand implements Callable<Integer> {
         if (chunk < 1) {
             throw new ParameterException(spec.commandLine(), "--chunk must be at least 1, not " + chunk);
         }
-        if (jobs != null && jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
-        }
+        int threads = jobs.threads(commandContext);
         if (seeds != null
                 && seeds.from() > 1
                 && time == null
@@ -306,7 +304,7 @@ public final class SimCommand implements Callable<Integer> {
                 range.from(),
                 last,
                 options.portfolio(spec.commandLine()),
-                jobs == null ? commandContext.cores() : jobs,
+                threads,
                 time == null ? CampaignPlan.NO_END : time.toNanos());
     }
 
@@ -325,13 +323,12 @@ public final class SimCommand implements Callable<Integer> {
 
     private void print(
             CampaignPlan plan, CampaignResult result, Optional<DirectoryCounts> counts, LongFunction<String> replay) {
+        PrintWriter lines = spec.commandLine().getOut();
         AnsiStyle paint = new AnsiStyle(commandContext.colours());
-        CampaignSummary summary = new CampaignSummary(spec.commandLine().getOut(), paint);
+        CampaignSummary summary = new CampaignSummary(lines, paint);
         long last = plan.fromSeed() + result.totals().seeds() - 1;
         String range = last < plan.fromSeed() ? "No seeds" : "Seeds " + plan.fromSeed() + ".." + last;
-        spec.commandLine()
-                .getOut()
-                .println(paint.bold(range) + " on " + NumberFormats.count(plan.jobs(), "thread") + ":");
+        lines.println(paint.bold(range) + " on " + NumberFormats.count(plan.jobs(), "thread") + ":");
         summary.printTotals(result, counts);
         summary.hash(result.totals().hash());
         if (cases) {
@@ -339,8 +336,8 @@ public final class SimCommand implements Callable<Integer> {
         }
         summary.printVerdict(result, missing(plan, result), replay);
         if (out != null) {
-            spec.commandLine().getOut().println();
-            spec.commandLine().getOut().println("Written to " + out + ".");
+            lines.println();
+            lines.println("Written to " + out + ".");
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.ProgressLine;
+import dev.seaworthy.cli.common.ShutdownHook;
 import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.zoo.ZooOption;
 import dev.seaworthy.service.ServiceTuning;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,7 +55,6 @@ import picocli.CommandLine.Spec;
                     + "filled while clients read, write, watch, and use transactions, leases, locks, users and "
                     + "membership changes."
         },
-        footerHeading = "%nExit codes: ",
         footer = "0 clean; 1 not linearizable, a workload's check failed, or a node ended by itself, does not serve "
                 + "again, or differs from the others; 2 bad usage; 3 the checker's budget ran out.")
 public final class TortureCommand implements Callable<Integer> {
@@ -238,13 +239,8 @@ public final class TortureCommand implements Callable<Integer> {
         }
         TortureCluster cluster = TortureCluster.create(
                 folder, nodes, tiny, new TortureCluster.NodeStart(classPath, electionTimeout, groups > 0));
-        Thread hook = new Thread(() -> abandon(cluster, folder), "seaworthy-stop");
-        Runtime.getRuntime().addShutdownHook(hook);
-        ProgressLine line = new ProgressLine(
-                spec.commandLine().getErr(),
-                commandContext.errorIsTerminal(),
-                commandContext.nanoTime(),
-                TortureProgress.PLAIN_LINE_NANOS);
+        ShutdownHook hook = new ShutdownHook(() -> abandon(cluster, folder));
+        ProgressLine line = new ProgressLine(spec.commandLine().getErr(), commandContext);
         try (cluster) {
             cluster.startAll();
             // Hosts are waited for when their groups are created.
@@ -262,12 +258,19 @@ public final class TortureCommand implements Callable<Integer> {
                                 workloads,
                                 kinds().contains(FaultKind.KILL),
                                 cluster::unexpectedExit,
-                                json ? (millis, operations, doing) -> {} : new TortureProgress(line, time.toMillis()));
+                                (millis, operations, doing) -> showProgress(line, millis, operations, doing));
             }
         } finally {
             line.erase();
-            removeShutdownHook(hook);
+            hook.remove();
             keepLogsOnly(folder);
+        }
+    }
+
+    private void showProgress(ProgressLine line, long millis, long operations, String doing) {
+        if (!json && line.isDue()) {
+            line.show(TimeUnit.MILLISECONDS.toSeconds(millis) + " s of " + NumberFormats.duration(time.toNanos()) + "  "
+                    + NumberFormats.count(operations, "operation") + "  active faults: " + doing);
         }
     }
 
@@ -278,14 +281,6 @@ public final class TortureCommand implements Callable<Integer> {
             Folders.remove(folder);
         } else {
             keepLogsOnly(folder);
-        }
-    }
-
-    private static void removeShutdownHook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException endingAlready) {
-            // Then it is the hook that ends everything.
         }
     }
 

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.AddressMap;
+import dev.seaworthy.cli.node.EndOfInput;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.node.HostListener;
@@ -12,7 +13,6 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -41,9 +41,7 @@ public final class TortureHost {
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger("dev.seaworthy")).setLevel(Level.INFO);
-        Thread input = new Thread(TortureHost::exitAtEndOfInput, "seaworthy-input");
-        input.setDaemon(true);
-        input.start();
+        EndOfInput.watch();
         long node = Long.parseLong(arguments[1]);
         Map<Long, HostPort> hosts =
                 new TreeMap<>(new AddressMap.Converter().convert(arguments[2]).byNode());
@@ -78,14 +76,5 @@ public final class TortureHost {
     private static void fail(String subject, NodeHalt halt) {
         LoggerFactory.getLogger(TortureHost.class).error("{} has halted: {}", subject, halt);
         System.exit(ExitCode.FOUND);
-    }
-
-    private static void exitAtEndOfInput() {
-        try {
-            System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException gone) {
-            // As good as its end.
-        }
-        System.exit(ExitCode.CLEAN);
     }
 }

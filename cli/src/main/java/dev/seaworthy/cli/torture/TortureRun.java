@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.torture;
 
 import dev.seaworthy.checker.History;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.torture.ConvergenceCheck;
 import dev.seaworthy.torture.Endpoints;
 import dev.seaworthy.torture.FailoverTimes;
@@ -28,16 +29,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A schedule carried out on a running cluster, with clients at work: what came of it. One thread. */
-public final class TortureRun {
+public record TortureRun(
+        FaultSchedule schedule, FaultTargets victims, ProxyNetwork network, NemesisLog nemesisLog, int clients) {
     private static final Duration CONVERGENCE = Duration.ofSeconds(60);
 
     private static final long POLL_MILLIS = 50;
-
-    private final FaultSchedule schedule;
-    private final FaultTargets victims;
-    private final ProxyNetwork network;
-    private final NemesisLog nemesisLog;
-    private final int clients;
 
     /**
      * What came of it.
@@ -67,15 +63,6 @@ public final class TortureRun {
     @FunctionalInterface
     public interface Progress {
         void at(long millis, long operations, String doing);
-    }
-
-    public TortureRun(
-            FaultSchedule schedule, FaultTargets victims, ProxyNetwork network, NemesisLog nemesisLog, int clients) {
-        this.schedule = schedule;
-        this.victims = victims;
-        this.network = network;
-        this.nemesisLog = nemesisLog;
-        this.clients = clients;
     }
 
     /**
@@ -138,8 +125,7 @@ public final class TortureRun {
             throws IOException, InterruptedException {
         AtomicBoolean over = new AtomicBoolean();
         AtomicReference<Exception> failure = new AtomicReference<>();
-        Thread thread = new Thread(() -> runNemesis(nemesis, cluster, over, failure), "torture-nemesis");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.daemon("torture-nemesis", () -> runNemesis(nemesis, cluster, over, failure));
         long start = System.nanoTime();
         thread.start();
         try {

@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
             "Replays the recorded scenario of each bug, and searches seeds for a bug that has none. With --seeds, or "
                     + "another option of the search, it searches for all, and measures how quickly each is found."
         },
-        footerHeading = "%nExit codes: ",
         footer = {
             "0 all replayed or found, 1 a bug was not, 2 bad usage, or a patch does not apply.",
             "",

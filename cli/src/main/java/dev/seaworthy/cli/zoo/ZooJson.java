@@ -60,6 +60,6 @@ final class ZooJson {
 
     private static void put(ObjectNode size, Scenario scenario) {
         size.put("faults", ZooShrink.faults(scenario));
-        size.put("operations", ZooShrink.operations(scenario));
+        size.put("operations", scenario.operationCount());
     }
 }

@@ -11,14 +11,8 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /** Prints hunts as the table of the track record. */
-final class ZooMarkdown {
+record ZooMarkdown(PrintWriter out) {
     private static final String NOTHING = "";
-
-    private final PrintWriter out;
-
-    ZooMarkdown(PrintWriter out) {
-        this.out = out;
-    }
 
     /** A row for each bug, and how many times more seeds it takes where faults know nothing of the protocol. */
     void print(List<ZooRow> rows) {
@@ -92,7 +86,7 @@ final class ZooMarkdown {
     }
 
     private static String size(Scenario scenario) {
-        return ZooShrink.faults(scenario) + ", " + ZooShrink.operations(scenario);
+        return ZooShrink.faults(scenario) + ", " + scenario.operationCount();
     }
 
     private static String seconds(double seconds) {

@@ -82,7 +82,7 @@ final class ZooRunner implements AutoCloseable {
         }
         Scenario small = row.shrink().shrunk().scenario();
         return found + ", shrunk to " + NumberFormats.count(ZooShrink.faults(small), "fault") + " and "
-                + NumberFormats.count(ZooShrink.operations(small), "operation");
+                + NumberFormats.count(small.operationCount(), "operation");
     }
 
     private synchronized void printProgress(AtomicInteger done, int all, ZooPatch patch, String result) {

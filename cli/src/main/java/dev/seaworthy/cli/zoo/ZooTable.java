@@ -13,16 +13,8 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /** Prints replays and searches for people. */
-final class ZooTable {
+record ZooTable(PrintWriter out, AnsiStyle style) {
     private static final String INDENT = "  ";
-
-    private final PrintWriter out;
-    private final AnsiStyle style;
-
-    ZooTable(PrintWriter out, AnsiStyle style) {
-        this.out = out;
-        this.style = style;
-    }
 
     /** Prints a row for each bug, and with {@code details} what is known of it. */
     void print(ZooReport report, boolean details) {

@@ -3,7 +3,7 @@ package dev.seaworthy.torture;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.record.NoEffectException;
 import dev.seaworthy.checker.record.Recorder;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -94,7 +94,7 @@ final class TortureClient {
         }
         if (percent < GET_PERCENT + PUT_PERCENT + CAS_PERCENT) {
             String expected = keys.lastSeen(slot, key);
-            List<Object> pair = pair(Keyword.absentIfNull(expected), nextValue());
+            List<Object> pair = Arrays.asList(Keyword.absentIfNull(expected), nextValue());
             return recordCall("cas", key, pair, true, () -> compareAndSet(slot, key, pair));
         }
         return recordCall("delete", key, null, true, () -> delete(slot, key));
@@ -102,13 +102,6 @@ final class TortureClient {
 
     private String nextValue() {
         return number + "." + written++;
-    }
-
-    private static List<Object> pair(Object first, Object second) {
-        List<Object> pair = new ArrayList<>();
-        pair.add(first);
-        pair.add(second);
-        return pair;
     }
 
     /**
@@ -165,6 +158,6 @@ final class TortureClient {
         StoreClient.Swap swap =
                 client.compareAndSet(key, pair.get(0) instanceof String expected ? expected : null, next);
         keys.recordValue(slot, key, swap.succeeded() ? next : swap.actual());
-        return swap.succeeded() ? pair : pair(ACTUAL, Keyword.absentIfNull(swap.actual()));
+        return swap.succeeded() ? pair : Arrays.asList(ACTUAL, Keyword.absentIfNull(swap.actual()));
     }
 }

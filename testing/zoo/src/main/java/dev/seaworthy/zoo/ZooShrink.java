@@ -58,9 +58,4 @@ public record ZooShrink(Scenario before, ShrinkResult shrunk, long cpuNanos) {
     public static int faults(Scenario scenario) {
         return scenario.faults().size() + scenario.actions().size();
     }
-
-    /** How many operations clients do in a scenario before the heal. */
-    public static long operations(Scenario scenario) {
-        return scenario.operationCount();
-    }
 }

@@ -10,39 +10,22 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Runs the chunks of a shard that are not done yet, one after the other, each on several threads. */
-public final class ShardRun {
-    private final ShardPlan plan;
-    private final Simulator simulator;
-    private final Portfolio portfolio;
-    private final int jobs;
-    private final LongSupplier nanoTime;
-    private final LongSupplier threadNanos;
-
-    /**
-     * A run of a shard.
-     *
-     * @param simulator where its seeds run
-     * @param portfolio what its options stand for
-     * @param jobs how many threads
-     * @param nanoTime monotonic real time in nanoseconds
-     * @param threadNanos CPU time that the thread that asks has used, in nanoseconds
-     */
-    public ShardRun(
-            ShardPlan plan,
-            Simulator simulator,
-            Portfolio portfolio,
-            int jobs,
-            LongSupplier nanoTime,
-            LongSupplier threadNanos) {
-        this.plan = plan;
-        this.simulator = simulator;
-        this.portfolio = portfolio;
-        this.jobs = jobs;
-        this.nanoTime = nanoTime;
-        this.threadNanos = threadNanos;
-    }
-
+/**
+ * Runs the chunks of a shard that are not done yet, one after the other, each on several threads.
+ *
+ * @param simulator where its seeds run
+ * @param portfolio what its options stand for
+ * @param jobs how many threads
+ * @param nanoTime monotonic real time in nanoseconds
+ * @param threadNanos CPU time that the thread that asks has used, in nanoseconds
+ */
+public record ShardRun(
+        ShardPlan plan,
+        Simulator simulator,
+        Portfolio portfolio,
+        int jobs,
+        LongSupplier nanoTime,
+        LongSupplier threadNanos) {
     /** How many seeds are left to do. */
     public static long seedsLeft(ShardPlan plan, ShardFile file) {
         long seeds = plan.ownChunks() * plan.chunkSeeds();

@@ -11,21 +11,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
 /** Attaches a key to a lease, keeps the lease alive for a while, and reads the key until the lease has expired. */
-final class LeaseWorkload implements Workload {
+record LeaseWorkload(Connections cluster, ViolationCollector findings) implements Workload {
     private static final String PREFIX = "leases/";
     private static final long TTL_SECONDS = 2;
     private static final int STREAMS_MAX = 3;
     private static final int RENEWALS_PER_STREAM = 3;
     private static final long RENEWAL_PAUSE_MILLIS = 1_000;
     private static final long READ_PAUSE_MILLIS = 100;
-
-    private final Connections cluster;
-    private final ViolationCollector findings;
-
-    LeaseWorkload(Connections cluster, ViolationCollector findings) {
-        this.cluster = cluster;
-        this.findings = findings;
-    }
 
     @Override
     public void runOnce(BooleanSupplier stopping) {

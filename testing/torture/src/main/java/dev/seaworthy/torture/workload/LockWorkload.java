@@ -17,21 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Contends for one lock, writes while holding it, and usually unlocks it. Otherwise its lease releases the lock. */
-final class LockWorkload implements Workload {
+record LockWorkload(Connections cluster, LockOracle oracle, ViolationCollector findings) implements Workload {
     private static final String NAME = "lock";
     private static final long TTL_SECONDS = 2;
     private static final long HOLD_MILLIS = 50;
     private static final int ABANDONS_ONE_IN = 20;
-
-    private final Connections cluster;
-    private final LockOracle oracle;
-    private final ViolationCollector findings;
-
-    LockWorkload(Connections cluster, LockOracle oracle, ViolationCollector findings) {
-        this.cluster = cluster;
-        this.oracle = oracle;
-        this.findings = findings;
-    }
 
     @Override
     public void runOnce(BooleanSupplier stopping) {
