@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Every sound version of the entries of one log, wherever it lies, and the logs that they form.
@@ -30,10 +31,13 @@ final class FoundEntries {
         SortedMap<Long, byte[]> read() throws IOException;
     }
 
-    private record Extent(long last, Source source) {}
+    private record Extent(long term, long first, long last, Source source) {}
 
     /** By term and first index. No extent lies within another one. */
     private final TreeMap<Long, TreeMap<Long, Extent>> terms = new TreeMap<>();
+
+    /** Those that do. They can have other hashes, because an installed snapshot begins a new chain. */
+    private final List<Extent> covered = new ArrayList<>();
 
     /** Adds the sound ones among the records that a source has. */
     void add(SortedMap<Long, byte[]> records, Source source) {
@@ -42,23 +46,26 @@ final class FoundEntries {
         for (Map.Entry<Long, byte[]> record : records.entrySet()) {
             LogEntry entry = LogScan.soundOrNull(KeyLayout.entryKey(record.getKey()), record.getValue());
             if (first == null || entry == null || entry.term() != first.term() || entry.index() != last + 1) {
-                addExtent(first, new Extent(last, source));
+                addExtent(first, last, source);
                 first = entry;
             }
             last = record.getKey();
         }
-        addExtent(first, new Extent(last, source));
+        addExtent(first, last, source);
     }
 
-    private void addExtent(LogEntry first, Extent extent) {
+    private void addExtent(LogEntry first, long last, Source source) {
         if (first == null) {
             return;
         }
+        Extent extent = new Extent(first.term(), first.index(), last, source);
         TreeMap<Long, Extent> extents = terms.computeIfAbsent(first.term(), term -> new TreeMap<>());
         Map.Entry<Long, Extent> before = extents.floorEntry(first.index());
-        if (before == null || before.getValue().last() < extent.last()) {
-            extents.subMap(first.index(), extent.last() + 1).values().removeIf(it -> it.last() <= extent.last());
+        if (before == null || before.getValue().last() < last) {
+            extents.subMap(first.index(), last + 1).values().removeIf(it -> it.last() <= last && covered.add(it));
             extents.put(first.index(), extent);
+        } else {
+            covered.add(extent);
         }
     }
 
@@ -102,15 +109,22 @@ final class FoundEntries {
     /** A copy of the branch that has the predecessor of an entry. */
     private Optional<TreeMap<Long, Long>> pathTo(
             long term, long index, TreeMap<EntryId, TreeMap<Long, Long>> branches) {
-        long hash = EntryRecord.beforeOf(records(term, index).get(index));
+        List<Long> hashes = versions(term, index).map(EntryRecord::beforeOf).toList();
         return branches.descendingMap().entrySet().stream()
                 .filter(it -> it.getValue().lastKey() < index
                         && index - 1 <= it.getKey().index())
-                .filter(it -> EntryRecord.chainOf(
-                                records(it.getKey().term(), index - 1).get(index - 1))
-                        == hash)
+                .filter(it -> versions(it.getKey().term(), index - 1)
+                        .map(EntryRecord::chainOf)
+                        .anyMatch(hashes::contains))
                 .findFirst()
                 .map(it -> new TreeMap<>(it.getValue()));
+    }
+
+    /** All records of one entry. */
+    private Stream<byte[]> versions(long term, long index) {
+        return Stream.concat(terms.get(term).headMap(index, true).values().stream(), covered.stream())
+                .filter(it -> it.term() == term && it.first() <= index && index <= it.last())
+                .map(it -> records(it, index).get(index));
     }
 
     /** The entries after the last gap. The term of their base is unknown, and 0. */
@@ -138,8 +152,10 @@ final class FoundEntries {
         long end = Objects.requireNonNullElse(path.higherKey(first), last + 1);
         List<LogEntry> entries = new ArrayList<>();
         for (long bytes = 0; bytes < BATCH_BYTES && first + entries.size() < end; ) {
-            for (Map.Entry<Long, byte[]> record :
-                    records(term, first + entries.size()).headMap(end).entrySet()) {
+            for (Map.Entry<Long, byte[]> record : records(
+                            find(term, first + entries.size()).orElseThrow().getValue(), first + entries.size())
+                    .headMap(end)
+                    .entrySet()) {
                 entries.add(EntryRecord.decode(record.getKey(), record.getValue()));
                 bytes += record.getValue().length;
             }
@@ -148,8 +164,7 @@ final class FoundEntries {
     }
 
     /** The records from this entry to the end of its extent. */
-    private SortedMap<Long, byte[]> records(long term, long index) {
-        Extent extent = find(term, index).orElseThrow().getValue();
+    private static SortedMap<Long, byte[]> records(Extent extent, long index) {
         try {
             SortedMap<Long, byte[]> records =
                     new TreeMap<>(extent.source().read().subMap(index, extent.last() + 1));

@@ -78,16 +78,19 @@ public final class SurvivingDatabase implements AutoCloseable {
 
     /** A snapshot says that it was synced up to this command. */
     public void requireCommand(long index) {
-        skipTo(index);
-        if (isBehind) {
+        if (!skipTo(index)) {
             requireAccepted("the database ends at entry " + lastCommand() + " instead of " + index
                     + ": it has lost files, or belongs to another state machine");
         }
     }
 
-    /** The log goes on after this entry. Its commands are applied only if the database has all before. */
-    public void skipTo(long index) {
+    /**
+     * The log goes on after this entry. Its commands are applied only if the database has all before, which this
+     * returns.
+     */
+    public boolean skipTo(long index) {
         isBehind = lastCommand() < index;
+        return !isBehind;
     }
 
     /** Applies those of the next commands that it lacks. */

@@ -2,6 +2,9 @@ package dev.seaworthy.server.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.storage.Directories;
@@ -13,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,8 +34,52 @@ import java.util.stream.Stream;
  * @param lost the ids of the groups without a backup
  */
 public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
-    /** @param hosts the node ids on which the group was placed */
-    public record Item(Path file, GroupBackup head, List<Long> hosts, long bytes) {}
+    /**
+     * @param hosts the node ids on which the group was placed
+     * @param certainIndex the last entry, unless the log has a gap that the database is not known to cover. Then a
+     *     restore may end before the gap, at this entry
+     */
+    public record Item(Path file, GroupBackup head, List<Long> hosts, long bytes, long certainIndex) {
+        boolean isCertain() {
+            return certainIndex == head.last().index();
+        }
+    }
+
+    /** Finds the {@link Item#certainIndex}. */
+    private static final class GapReader implements GroupBackup.Reader {
+        private long reachedIndex;
+        private boolean isBehind;
+
+        @Override
+        public void onState(InputStream state) throws IOException {
+            reachedIndex = DurableApplication.decodeSnapshot(state.readNBytes(2 * Long.BYTES));
+        }
+
+        @Override
+        public void onDatabase(Manifest manifest) {
+            reachedIndex = Math.max(reachedIndex, manifest.lastCommand());
+        }
+
+        @Override
+        public void onGap(long lastIndex) {
+            isBehind |= reachedIndex < lastIndex;
+        }
+
+        @Override
+        public void onCommand(LogEntry command) {
+            reachedIndex = isBehind ? reachedIndex : Math.max(reachedIndex, command.index());
+        }
+    }
+
+    /** The copy of a group that restores the most; of equal ones, the first. */
+    static Item mostRecent(List<Item> copies) {
+        Item newest =
+                Collections.max(copies, Comparator.comparing(it -> it.head().last()));
+        List<Item> rivals = copies.stream()
+                .filter(it -> it.certainIndex() > newest.certainIndex())
+                .toList();
+        return newest.isCertain() || rivals.isEmpty() ? newest : mostRecent(rivals);
+    }
 
     /** Whether a path seems to be such a file or folder. */
     public static boolean isAt(Path path) {
@@ -57,7 +106,7 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     }
 
     static boolean isPartOfFolder(Path file) {
-        return file.getFileName().toString().matches("catalog|group-[0-9]+(\\.lost)?");
+        return file.getFileName().toString().matches("catalog|group-[0-9]+(\\.lost|\\.part)?");
     }
 
     static String nameOf(long groupId) {
@@ -87,7 +136,7 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
                         || item.head().clusterId() != catalog.head().clusterId()) {
                     throw new IOException(file + " belongs elsewhere: it is " + describe(item.head()));
                 }
-                backups.add(new Item(file, item.head(), placement.hosts(), item.bytes()));
+                backups.add(new Item(file, item.head(), placement.hosts(), item.bytes(), item.certainIndex()));
             } else if (Files.exists(lostMarkerOf(path, placement.groupId()))) {
                 lost.add(placement.groupId());
             } else {
@@ -106,8 +155,14 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     static Item verifyFile(Path file, BackupProgress progress) throws IOException {
         InputStream in = progress.reading("verifying " + file.getFileName(), Files.newInputStream(file));
         try (in) {
-            GroupBackup head = GroupBackup.read(in, new GroupBackup.Reader() {});
-            return new Item(file, head, head.hosts(), Files.size(file));
+            GapReader gaps = new GapReader();
+            GroupBackup head = GroupBackup.read(in, gaps);
+            return new Item(
+                    file,
+                    head,
+                    head.hosts(),
+                    Files.size(file),
+                    gaps.isBehind ? gaps.reachedIndex : head.last().index());
         } catch (IOException e) {
             throw new IOException(file + " is damaged: " + e.getMessage(), e);
         }

@@ -54,7 +54,8 @@ public interface BackupSource {
             }
             BackupFiles.Item saved = BackupFiles.verifyFile(part, progress);
             BackupFiles.renameKeepingOld(part, file);
-            return Optional.of(new BackupFiles.Item(file, saved.head(), saved.hosts(), saved.bytes()));
+            return Optional.of(
+                    new BackupFiles.Item(file, saved.head(), saved.hosts(), saved.bytes(), saved.certainIndex()));
         } finally {
             Files.deleteIfExists(part);
         }

@@ -16,8 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +34,6 @@ import java.util.stream.Stream;
  * @param lostIds hosts that are lost, besides those of the recovered groups
  */
 public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, List<Long> lostIds) {
-    private static final Comparator<BackupFiles.Item> BY_RECENCY =
-            Comparator.comparing(it -> it.head().last());
     private static final String NO_DATA =
             "no host has any of its data: use 'seaworthy snapshot restore --replace', or delete it";
 
@@ -195,7 +191,7 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
         } else if (copies.isEmpty()) {
             return false;
         }
-        BackupFiles.Item newest = Collections.max(copies, BY_RECENCY);
+        BackupFiles.Item newest = BackupFiles.mostRecent(copies);
         if (!newest.file().equals(file)) {
             BackupFiles.renameKeepingOld(newest.file(), file);
         }
@@ -203,6 +199,10 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
         copies.forEach(it -> operator.onWarning("another replica of group " + groupId + " is saved in " + it.file()
                 + ", up to entry " + it.head().last().index()
                 + ". If it has a database, that may have later writes: restore it as another group to compare"));
+        if (!newest.isCertain()) {
+            operator.onWarning("the log of group " + groupId + " has a gap after entry " + newest.certainIndex()
+                    + ". The later entries are applied only if its database has those in the gap");
+        }
         fence(step.placement(), newest.head(), hosts);
         restore(file, target, copies, hosts);
         results.add(
@@ -245,7 +245,7 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
     private static Remedy restoring(List<BackupFiles.Item> copies, BackupCalls.Target target, RunningHosts hosts) {
         List<Long> down =
                 target.exemptNodeIds().stream().filter(it -> !hosts.answers(it)).toList();
-        return new Remedy.RestoreGroup(Collections.max(copies, BY_RECENCY).file(), target.nodeIds(), down);
+        return new Remedy.RestoreGroup(BackupFiles.mostRecent(copies).file(), target.nodeIds(), down);
     }
 
     private Optional<BackupFiles.Item> save(long groupId, long nodeId, RunningHosts hosts) throws IOException {

@@ -8,6 +8,7 @@ import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.remedy.RefusalException;
@@ -126,20 +127,28 @@ public final class HostBackups {
             throws IOException {
         Path kept = uploadOf(target.groupId());
         boolean wasInterrupted = Files.exists(kept);
+        // The upload of an interrupted restore may be the only copy of its data.
+        Optional<Path> earlier = Optional.empty();
         ReplicaImage image;
         try (UploadCopy upload = new UploadCopy(backup, partialUpload(), space)) {
             image = loader.load(target.replacedVersion() == 0 ? backup : upload);
+            if (wasInterrupted && !upload.repeats(kept)) {
+                earlier = Optional.of(SetAside.move(kept));
+            }
             upload.keepAs(kept);
         } catch (RefusalException e) {
             return new GroupReply.Failed<>(GroupReply.Failure.REFUSED, e.getMessage());
         }
         GroupReply<Void> reply = core.apply(image);
-        if (!(reply instanceof GroupReply.Failed<Void> failed) || failed.notExecuted() && !wasInterrupted) {
-            try {
+        boolean isRefused = reply instanceof GroupReply.Failed<Void> failed && failed.notExecuted();
+        try {
+            if (isRefused && earlier.isPresent()) {
+                Directories.rename(earlier.get(), kept);
+            } else if (reply instanceof GroupReply.Done || isRefused && !wasInterrupted) {
                 Files.deleteIfExists(kept);
-            } catch (IOException left) {
-                // The next start reports it.
             }
+        } catch (IOException left) {
+            // The next start reports it.
         }
         return reply;
     }

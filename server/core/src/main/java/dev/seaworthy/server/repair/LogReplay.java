@@ -52,7 +52,10 @@ public record LogReplay(IntactCopy copy, CompositeStateMachine state, Operator o
             database.requireCommand(state.databaseIndex());
             replay(copy.log(), database, this::apply);
             if (copy.afterGap().isPresent()) {
-                database.skipTo(copy.afterGap().get().base().index());
+                if (!database.skipTo(copy.afterGap().get().base().index())) {
+                    operator.onWarning("the database ends at entry " + database.lastCommand()
+                            + ", before a gap in the log, so the entries after that gap are lost");
+                }
                 replay(copy.afterGap().get(), database, ofStore -> {});
             }
             database.finish(List.of());

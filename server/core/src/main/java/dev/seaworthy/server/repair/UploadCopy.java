@@ -48,6 +48,11 @@ final class UploadCopy extends InputStream {
         return read;
     }
 
+    /** Whether the copy is complete, and has the content of another file. */
+    boolean repeats(Path other) throws IOException {
+        return !closed && Files.mismatch(file, other) < 0;
+    }
+
     /** Durably gives a complete copy this name. */
     void keepAs(Path name) throws IOException {
         if (bytes > 0 && !closed) {
