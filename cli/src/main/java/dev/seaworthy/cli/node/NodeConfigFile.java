@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * A node's settings other than its command line: its configuration file, in the form of Java properties with a key for
@@ -238,8 +237,8 @@ public final class NodeConfigFile {
         if (type == String.class) {
             return text(key);
         }
-        if (type == Duration.class) {
-            return read(key, NodeConfigFile::requireDuration);
+        if (type == Duration.class || type.isEnum()) {
+            return read(key, text -> requireConvertible(option, text));
         }
         Optional<?> value = type == Path.class
                 ? path(key)
@@ -249,11 +248,11 @@ public final class NodeConfigFile {
         return value.map(Object::toString);
     }
 
-    private static String requireDuration(String text) {
+    private static String requireConvertible(OptionSpec option, String text) {
         try {
-            Duration unused = new GoDurationConverter().convert(text);
+            Object unused = option.converters()[0].convert(text);
             return text;
-        } catch (TypeConversionException e) {
+        } catch (Exception e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }

@@ -100,6 +100,36 @@ class NodeOptionsTest {
     }
 
     @Test
+    void onlyNumericOptionsNeedANumber() throws IOException {
+        List<Class<?>> numeric = List.of(int.class, Integer.class, long.class, Long.class);
+        CommandSpec node = CommandSpec.forAnnotatedObject(new NodeCommand());
+        for (String key : NodeConfigKeys.inFile()) {
+            OptionSpec option = node.findOption(key);
+            String said;
+            try {
+                said = NodeConfigFile.read(file(key + "=report\n"))
+                        .textOf(option)
+                        .orElseThrow();
+            } catch (BadInputException e) {
+                said = e.getMessage();
+            }
+            assertEquals(numeric.contains(option.type()), said.contains(key + " must be a number"), said);
+        }
+    }
+
+    @Test
+    void divergencePolicyIsReadFromTheFile() throws IOException {
+        OptionSpec policy = CommandSpec.forAnnotatedObject(new NodeCommand()).findOption("divergence-policy");
+        assertEquals(
+                Optional.of("report"),
+                NodeConfigFile.read(file("divergence-policy=report\n")).textOf(policy));
+        NodeConfigFile wrong = NodeConfigFile.read(file("divergence-policy=ignore\n"));
+        String said = assertThrows(BadInputException.class, () -> wrong.textOf(policy))
+                .getMessage();
+        assertTrue(said.contains(":1: divergence-policy: expected report,"), said);
+    }
+
+    @Test
     void keyMayAppearOnlyOnce() throws IOException {
         Path file = file("id=3\ndata=d\nid=4\n");
         assertEquals(file + ":3: id is already set at " + file + ":1", refusal(file));
