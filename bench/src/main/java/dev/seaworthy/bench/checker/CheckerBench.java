@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code checker}: times Jepsen's set and list-append workloads, against parsing and against a tenth of their size. */
 @Command(
@@ -32,9 +31,6 @@ public final class CheckerBench implements Callable<Integer> {
     private static final int RUNS = 7;
 
     private record Run(double parseMillis, double decideMillis) {}
-
-    @Option(names = "--workloads-only", description = "Has no effect: there are no other measurements.")
-    boolean workloadsOnly;
 
     @Override
     public Integer call() throws IOException {
