@@ -15,12 +15,12 @@
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-service</artifactId>
-            <version>0.4.0</version>
+            <version>0.5.0</version>
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-typed</artifactId>
-            <version>0.4.0</version>
+            <version>0.5.0</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
