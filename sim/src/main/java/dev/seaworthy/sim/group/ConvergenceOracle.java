@@ -16,21 +16,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Says what a healed cluster has yet to do. It sends no request, because that would wake the groups. */
-final class ConvergenceOracle {
+record ConvergenceOracle(World world, HostCluster cluster) {
     /**
      * One thing that is not as it should be.
      *
      * @param sink the group that it concerns, or the world
      */
     record Defect(ViolationSink sink, String code, String story) {}
-
-    private final World world;
-    private final HostCluster cluster;
-
-    ConvergenceOracle(HostCluster cluster) {
-        this.cluster = cluster;
-        world = cluster.world();
-    }
 
     /** Empty if the cluster is at rest. */
     Optional<Defect> firstDefect() {

@@ -28,8 +28,7 @@ final class GroupCaller {
     /** The numbers of operations from this one on are the subject's closing calls. */
     private static final int CLOSING = 1_000_000;
 
-    private static final WorkloadSpec WORKLOAD =
-            new WorkloadSpec(1, CLOSING, 3, 300_000, 0, 150_000, 1, 1, 1, null, null, null, null);
+    private static final WorkloadSpec WORKLOAD = new WorkloadSpec(1, CLOSING, 3, 300_000, 0, 150_000, 1, 1, 1);
 
     private final World world;
     private final HostCluster cluster;

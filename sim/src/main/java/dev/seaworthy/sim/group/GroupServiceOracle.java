@@ -86,15 +86,14 @@ final class GroupServiceOracle implements ReplicaSet {
             long chunkNanos = excuse == null
                     ? cluster.host(group.oracles.leader()).process.snapshotRate.sentNanos()
                     : 0;
-            model.obligations()
-                    .pending(
-                            Obligation.MOVE,
-                            List.of(group.placement(), group.oracles.committedConfigurationIndex(), chunkNanos),
-                            excuse,
-                            0,
-                            "the move to the healthy hosts ",
-                            group.placement().hosts(),
-                            " does not go on");
+            model.pending(
+                    Obligation.MOVE,
+                    List.of(group.placement(), group.oracles.committedConfigurationIndex(), chunkNanos),
+                    excuse,
+                    0,
+                    "the move to the healthy hosts ",
+                    group.placement().hosts(),
+                    " does not go on");
         }
     }
 

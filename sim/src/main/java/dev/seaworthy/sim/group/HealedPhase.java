@@ -33,7 +33,7 @@ final class HealedPhase {
         world = cluster.world();
         this.operator = operator;
         this.steps = steps;
-        convergence = new ConvergenceOracle(cluster);
+        convergence = new ConvergenceOracle(world, cluster);
     }
 
     /** Lets the operator look for repairs, now and periodically. */
@@ -41,14 +41,14 @@ final class HealedPhase {
         if (cluster.drill.hasBegun()) {
             return;
         }
-        new RemovedHostOracle(cluster).checkRemovalRule();
+        new RemovedHostOracle(world, cluster).checkRemovalRule();
         repaired = operator.inspect();
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }
 
     void onHealed() {
-        Runnable last =
-                () -> new RemovedHostOracle(cluster).check(1, () -> cluster.drill.runIfPlanned(() -> finished = true));
+        Runnable last = () ->
+                new RemovedHostOracle(world, cluster).check(1, () -> cluster.drill.runIfPlanned(() -> finished = true));
         awaitRest(world.now(), () -> {
             callEveryGroup();
             awaitRest(

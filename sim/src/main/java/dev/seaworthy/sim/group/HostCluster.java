@@ -89,7 +89,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         }
         drill = new DisasterDrill(this);
         catalog = new CatalogOracle(this);
-        timing = new TimingOracle(this);
+        timing = new TimingOracle(world, this);
         Configuration founders = world.initialConfiguration();
         catalogGroup = new GroupGhost(this, GroupCatalog.GROUP_ID, founders);
         groups.put(GroupCatalog.GROUP_ID, catalogGroup);

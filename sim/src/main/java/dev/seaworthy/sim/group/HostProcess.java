@@ -244,7 +244,7 @@ final class HostProcess implements HostObserver {
         ReplicaMonitor catalog = replicas.get(GroupCatalog.GROUP_ID);
         boolean catalogHalted = catalog != null && catalog.hasHalted();
         if (host.failureCode() == HaltCode.REMOVED) {
-            new RemovedHostOracle(cluster).onStopped(machine);
+            new RemovedHostOracle(world, cluster).onStopped(machine);
         } else if (!catalogHalted
                 && !failure.contains(LevelDbModel.BLOCK_DAMAGE)
                 && !(expectsWriteError && isInjected(failure))) {

@@ -14,22 +14,16 @@ import java.util.stream.Stream;
 /**
  * What the operator learns from the status of each host. A host that is down or paused reports nothing, and one that is
  * cut off reports its own, older copy of the catalog.
+ *
+ * @param monitored a view of the hosts that the cluster is to have
  */
-final class OperatorReports {
-    private final HostCluster cluster;
-    private final Collection<Long> monitored;
-
-    /** @param monitored a view of the hosts that the cluster is to have */
-    OperatorReports(HostCluster cluster, Collection<Long> monitored) {
-        this.cluster = cluster;
-        this.monitored = monitored;
-    }
+record OperatorReports(HostCluster cluster, Collection<Long> monitored) {
 
     private static Stream<GroupHost> answering(SimHost host) {
         return host.process == null || host.process.isPaused() ? Stream.empty() : Stream.of(host.process.host());
     }
 
-    private Stream<GroupHost> monitored() {
+    private Stream<GroupHost> monitoredHosts() {
         return monitored.stream().map(cluster::host).flatMap(OperatorReports::answering);
     }
 
@@ -66,12 +60,12 @@ final class OperatorReports {
 
     /** Whether a host reports a group with a replica on a host that is gone. */
     boolean hasDegradedGroup() {
-        return monitored().anyMatch(host -> host.status().degraded() > 0);
+        return monitoredHosts().anyMatch(host -> host.status().degraded() > 0);
     }
 
     /** Whether a host reports other hosts than these. */
     boolean contradict(Configuration hosts) {
-        return monitored()
+        return monitoredHosts()
                 .map(host -> host.status(GroupCatalog.GROUP_ID).replica())
                 .filter(Objects::nonNull)
                 .map(Status::configuration)

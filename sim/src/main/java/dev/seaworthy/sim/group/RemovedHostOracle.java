@@ -11,19 +11,11 @@ import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
 
 /** Checks that a removed host, when it is started again, stops its old replicas and causes no election. */
-final class RemovedHostOracle {
+record RemovedHostOracle(World world, HostCluster cluster) {
     private static final String REMOVED_HOST = "RemovedHost";
 
     /** No other process of a machine has this number. */
     private static final int PROCESS_NUMBER = 1_000_000;
-
-    private final World world;
-    private final HostCluster cluster;
-
-    RemovedHostOracle(HostCluster cluster) {
-        this.cluster = cluster;
-        world = cluster.world();
-    }
 
     /** The host has stopped, because it regards itself as removed. */
     void onStopped(SimHost machine) {

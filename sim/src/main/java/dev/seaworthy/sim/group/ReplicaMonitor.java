@@ -177,7 +177,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
             GhostState ghost = oracles.ghost();
             long last = ghost.logs().last(node);
             awaitsDisk = !stored.log.hardState().equals(ghost.hardState(node))
-                    || !ghost.holds(node, last, ghost.tree().term(ghost.logs().newest(node)));
+                    || !ghost.holds(node, last, ghost.lastEntry(node).term());
         }
     }
 

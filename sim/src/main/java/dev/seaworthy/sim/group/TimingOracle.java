@@ -9,16 +9,8 @@ import dev.seaworthy.sim.world.World;
  * What {@linkplain GroupServiceOracle#isSettled settled} replicas must not do. Floods, slow commands and halts of
  * <em>other</em> groups are no excuse.
  */
-final class TimingOracle {
+record TimingOracle(World world, HostCluster cluster) {
     private static final String ISOLATION = "Isolation";
-
-    private final World world;
-    private final HostCluster cluster;
-
-    TimingOracle(HostCluster cluster) {
-        this.cluster = cluster;
-        world = cluster.world();
-    }
 
     void onSent(GroupGhost group, int node, Message message) {
         if (!group.oracles.isMember(node)) {

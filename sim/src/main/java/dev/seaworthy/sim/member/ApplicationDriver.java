@@ -221,7 +221,7 @@ final class ApplicationDriver {
      */
     boolean finish() {
         long committedIndex = cluster.oracles().committedIndex();
-        if (horizonNanos < 0 || !cluster.operatorDriver().isDone()) {
+        if (horizonNanos < 0 || !cluster.operatorDriver().operator.isDone()) {
             long clusterNanos = committedIndex == 0
                     ? 0
                     : cluster.oracles().committedEntry(committedIndex).timeNanos();

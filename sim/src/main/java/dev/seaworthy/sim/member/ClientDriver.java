@@ -117,35 +117,25 @@ final class ClientDriver implements ClientWorld {
                 request.attempt(),
                 node.id(),
                 request.kind() == ClientRequest.Kind.READ));
-        if (node.process().applicationServer() != null) {
-            call(node, request);
-            return;
-        }
         Pending pending = new Pending(asked(node, request.kind()), new RequestOracle(cluster, node, request));
-        switch (request.kind()) {
-            case READ -> {
-                if (node.isLeader()) {
-                    cluster.onEvent(TriggerEvent.READ_STARTED, node.id());
-                }
-                node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
-            }
-            case LOCAL_READ ->
-                node.replica()
-                        .readAt(request.body(), request.minIndex(), outcome -> answer(node, request, pending, outcome));
-            case PROPOSAL -> {
-                cluster.proposals().proposed(request);
-                node.replica().propose(request.body(), outcome -> answer(node, request, pending, outcome));
-            }
+        if (request.kind() == ClientRequest.Kind.READ && node.isLeader()) {
+            cluster.onEvent(TriggerEvent.READ_STARTED, node.id());
+        }
+        if (node.process().applicationServer() != null) {
+            call(node, request, pending);
+        } else if (request.kind() == ClientRequest.Kind.PROPOSAL) {
+            cluster.proposals().proposed(request);
+            node.replica().propose(request.body(), outcome -> answer(node, request, pending, outcome));
+        } else if (request.kind() == ClientRequest.Kind.READ) {
+            node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
+        } else {
+            node.replica()
+                    .readAt(request.body(), request.minIndex(), outcome -> answer(node, request, pending, outcome));
         }
         node.run();
     }
 
-    private void call(SimNode node, ClientRequest request) {
-        Pending pending = new Pending(
-                world.outcomes().asked(node.id(), "a call", world.now()), new RequestOracle(cluster, node, request));
-        if (request.kind() == ClientRequest.Kind.READ && node.isLeader()) {
-            cluster.onEvent(TriggerEvent.READ_STARTED, node.id());
-        }
+    private void call(SimNode node, ClientRequest request, Pending pending) {
         node.process().applicationServer().submit(request, reply -> {
             if (reply.kind() == ClientReply.Kind.ANSWERED && request.kind() != ClientRequest.Kind.PROPOSAL) {
                 answer(node, request, pending, new ReadOutcome.Answered(reply.index(), reply.result()));
@@ -157,7 +147,6 @@ final class ClientDriver implements ClientWorld {
                 reply(node, request, pending, reply);
             }
         });
-        node.run();
     }
 
     /** A server names only the index. Returns 0 unless the request is committed there. */
@@ -172,6 +161,9 @@ final class ClientDriver implements ClientWorld {
     }
 
     private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {
+        if (node.process().applicationServer() != null) {
+            return world.outcomes().asked(node.id(), "a call", world.now());
+        }
         return switch (kind) {
             case READ -> world.outcomes().read(node.id(), world.now());
             case LOCAL_READ -> world.outcomes().asked(node.id(), "a local read", world.now());

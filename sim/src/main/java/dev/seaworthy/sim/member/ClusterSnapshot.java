@@ -6,16 +6,7 @@ import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.world.World;
 
 /** The simulated cluster as the liveness oracle sees it. */
-final class ClusterSnapshot implements LivenessOracle.Snapshot {
-    private final World world;
-    private final MemberCluster cluster;
-    private final Clients clients;
-
-    ClusterSnapshot(MemberCluster cluster, Clients clients) {
-        this.cluster = cluster;
-        world = cluster.world();
-        this.clients = clients;
-    }
+record ClusterSnapshot(World world, MemberCluster cluster, Clients simulated) implements LivenessOracle.Snapshot {
 
     @Override
     public int nodes() {
@@ -29,20 +20,20 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
 
     @Override
     public int clients() {
-        return clients.size();
+        return simulated.size();
     }
 
     @Override
     public long waitsSince(int client) {
         return cluster.served() == null
-                ? clients.client(client).waitsSince()
+                ? simulated.client(client).waitsSince()
                 : cluster.served().clients().waitsSince(client);
     }
 
     @Override
     public boolean clientsDone() {
         return cluster.served() == null
-                ? clients.areDone()
+                ? simulated.areDone()
                         && (cluster.application() == null
                                 || cluster.application().finish())
                 : cluster.served().finishClients();
@@ -55,12 +46,12 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
 
     @Override
     public long operatorWaitsSince() {
-        return cluster.operatorDriver().waitsSince();
+        return cluster.operatorDriver().operator.waitsSince();
     }
 
     @Override
     public boolean operatorDone() {
-        return cluster.operatorDriver().isDone();
+        return cluster.operatorDriver().operator.isDone();
     }
 
     @Override

@@ -16,7 +16,8 @@ record DataLossLimiter(MemberCluster cluster) {
     /** Whether the member may lose data now. */
     boolean allows(Member victim) {
         long committed = cluster.oracles().committedConfigurationIndex();
-        List<MembershipChange> asked = new ArrayList<>(cluster.operatorDriver().asked());
+        List<MembershipChange> asked =
+                new ArrayList<>(cluster.operatorDriver().operator.asked());
         if (cluster.served() != null) {
             asked.addAll(cluster.served().asked());
         }

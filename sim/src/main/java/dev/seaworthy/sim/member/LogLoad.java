@@ -35,7 +35,7 @@ final class LogLoad {
     /** A busy disk takes entries again when half of its queue is free. */
     private boolean isQueueFull(SimNode node) {
         Integer batchesMax = world.scenario().disk().queueBatchesMax();
-        return batchesMax != null && node.storage().pendingWrites() > batchesMax / 2;
+        return batchesMax != null && node.storage().log().pendingWrites() > batchesMax / 2;
     }
 
     /** The next command may exceed a limit of this size all by itself. */

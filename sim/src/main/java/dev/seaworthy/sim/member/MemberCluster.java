@@ -225,10 +225,10 @@ public final class MemberCluster implements Cluster {
     }
 
     private void checkSettled() {
-        settled = liveness.isSettled(world.now(), new ClusterSnapshot(this, clients))
+        settled = liveness.isSettled(world.now(), new ClusterSnapshot(world, this, clients))
                 && (served == null || served.isIdle())
                 && (application == null || application.isAtRest());
-        if (settled && operatorDriver.onRest()) {
+        if (settled && operatorDriver.operator.onRest(world.now())) {
             settled = false;
             liveness.restartConvergence(world.now());
             if (served != null) {
@@ -264,7 +264,7 @@ public final class MemberCluster implements Cluster {
     @Override
     public void onHealed() {
         nodes.forEach(node -> node.storage().disk().files().restoreTable());
-        operatorDriver.heal();
+        operatorDriver.operator.heal(world.now());
     }
 
     @Override

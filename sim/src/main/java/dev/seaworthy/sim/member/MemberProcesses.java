@@ -119,7 +119,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public boolean isWriting(int node) {
-        return cluster.node(node).storage().pendingWrites() > 0;
+        return cluster.node(node).storage().log().pendingWrites() > 0;
     }
 
     @Override
@@ -129,7 +129,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
         long readNanos = wasReady ? 0 : cluster.service().callNanos();
         // Under a load that saturates it, a sound disk is rightly reported as stalled.
         return cluster.service().excuse(node, world.now() - readNanos) == null
-                && member.storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
+                && member.storage().log().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
                 && !isDueForPromotion(node, oracles().committedConfiguration(), Long.MAX_VALUE);
     }
 

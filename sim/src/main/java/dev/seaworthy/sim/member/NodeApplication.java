@@ -247,7 +247,7 @@ final class NodeApplication implements NodeHost {
     @Override
     public void onEvent(TriggerEvent event) {
         if (event == TriggerEvent.CHECKPOINT_FETCHING) {
-            node.monitor().countChunk();
+            cluster.service().monitor().onChunk(id());
             if (node.core().term() != snapshotTerm) {
                 // That leader may need this member before it can apply as much, so both could wait forever.
                 world.report(

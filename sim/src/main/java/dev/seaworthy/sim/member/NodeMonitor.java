@@ -45,10 +45,10 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     private ArrivedFrames arrived;
     private ProtocolMonitor protocol;
 
-    /** Null if causes are not judged. */
+    /** Disabled if causes are not judged. */
     private ProtocolConformanceOracles conformance;
 
-    /** Null without a server, or if the release takes no snapshots. */
+    /** Reports nothing without a server, or if the release takes no snapshots. */
     private SnapshotDemandOracle snapshotDemand;
 
     /** Its reports are discarded if the release takes no snapshots, or if causes are not judged. */
@@ -68,12 +68,12 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** A process starts with what its disk holds. Returns the observer of its replica. */
     ReplicaObserver started(Restored restored, ReplicaOptions replica) {
         CoreOptions options = replica.core();
-        conformance = cluster.judgesCauses()
-                ? new ProtocolConformanceOracles(cluster.oracles(), options, node.localNow())
-                : null;
+        conformance = new ProtocolConformanceOracles(cluster.oracles(), options, node.localNow());
+        if (!cluster.judgesCauses()) {
+            conformance.disable();
+        }
         boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
-        boolean serves = cluster.served() != null;
-        snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(cluster.served(), node.id()) : null;
+        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id(), takesSnapshots ? world : ignored -> {});
         snapshotSchedule = new SnapshotScheduleOracle(
                 replica,
                 node.id(),
@@ -171,32 +171,21 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         return heardNanos;
     }
 
-    /** A part of a checkpoint has arrived, which counts as a chunk. */
-    void countChunk() {
-        service().monitor().onChunk(node.id());
-    }
-
     /** The replica begins a turn at this time of its clock. */
     void turnBegins(long localNanos) {
         arrived.onTurn();
-        if (conformance != null) {
-            conformance.onTurn(localNanos);
-        }
+        conformance.onTurn(localNanos);
     }
 
     /** A write is durable that the replica submitted at this time of its clock. */
     void synced(long submittedNanos) {
-        if (conformance != null) {
-            conformance.onSynced(submittedNanos);
-        }
+        conformance.onSynced(submittedNanos);
     }
 
     /** The operator or the server asks the replica to change the members. */
     void changeRequested(MembershipChange change) {
         cluster.oracles().membershipAsked(node.id(), change);
-        if (conformance != null) {
-            conformance.onChangeRequested(change.target());
-        }
+        conformance.onChangeRequested(change.target());
     }
 
     /** The server has sent a frame to another member's server. */
@@ -209,18 +198,14 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** A snapshot of the replica's own is durable. */
     void snapshotSaved(SnapshotMeta snapshot) {
         snapshotSchedule.saved(snapshot.bytes());
-        if (snapshotDemand != null) {
-            snapshotDemand.saved();
-        }
+        snapshotDemand.saved();
         onEvent(TriggerEvent.SNAPSHOT_SAVED);
     }
 
     /** A snapshot from the leader has made the replica's own obsolete. */
     void snapshotCancelled() {
         snapshotSchedule.cancelled();
-        if (snapshotDemand != null) {
-            snapshotDemand.saved();
-        }
+        snapshotDemand.saved();
     }
 
     void turnEnded() {
@@ -230,13 +215,9 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         }
         if (!node.core().isHalted()) {
             snapshotSchedule.ran();
-        }
-        if (snapshotDemand != null && !node.core().isHalted()) {
             snapshotDemand.ran();
         }
-        if (conformance != null) {
-            conformance.onTurnEnded(node.replica().nextDeadlineNanos());
-        }
+        conformance.onTurnEnded(node.replica().nextDeadlineNanos());
     }
 
     @Override
@@ -249,9 +230,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
             node.onDiverged();
         }
 
-        if (conformance != null) {
-            conformance.onEffect(effect);
-        }
+        conformance.onEffect(effect);
         if (node.application() != null) {
             node.application().onEffect(effect);
         }
@@ -260,9 +239,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** No snapshot of the old state is due any more, although the new one may not be loaded yet. */
     private void installed(SnapshotMeta snapshot) {
         snapshotSchedule.restored(snapshot.bytes());
-        if (snapshotDemand != null) {
-            snapshotDemand.installed();
-        }
+        snapshotDemand.installed();
     }
 
     @Override
@@ -287,9 +264,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onReceived(Message message) {
         heardNanos = world.now();
 
-        if (conformance != null) {
-            conformance.onReceived(message);
-        }
+        conformance.onReceived(message);
     }
 
     /** An undamaged frame reaches the process, which handles frames in the order of their arrival. */
@@ -309,9 +284,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onSnapshotCaptured(EntryId last) {
 
         snapshotSchedule.captured();
-        if (snapshotDemand != null) {
-            snapshotDemand.captured();
-        }
+        snapshotDemand.captured();
         onEvent(TriggerEvent.SNAPSHOT_CAPTURED);
     }
 
@@ -319,7 +292,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
         snapshotSchedule.restored(snapshot.bytes());
-        if (snapshotDemand != null) {
+        if (node.process().server() != null) {
             snapshotDemand.restored(node.process().server().store());
         }
         reportSessions();
@@ -338,7 +311,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         reportSessions();
         snapshotSchedule.applied(
                 entry, node.application() == null ? null : node.application().recorded());
-        if (snapshotDemand != null) {
+        if (node.process().server() != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());
         }
     }

@@ -148,7 +148,7 @@ final class NodeProcess {
         }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
         hosted = isRaftNode ? BackgroundRestore.of(hosted) : hosted;
-        Ports ports = new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, observer);
+        Ports ports = new Ports(node.storage().log(), node.storage().snapshotStore(), transport, hosted, observer);
         replica = new Replica(options, ports, restored, extensions);
     }
 
@@ -235,7 +235,7 @@ final class NodeProcess {
                 Health.ofMember(new MemberHealth(
                         status,
                         replica.condition(),
-                        Objects.requireNonNullElse(node.storage().health(), status.disk()),
+                        Objects.requireNonNullElse(node.storage().log().health(), status.disk()),
                         !replica.core().isHalted(),
                         null,
                         false,

@@ -1,11 +1,9 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.LogStart;
-import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.StorageBatch;
@@ -80,7 +78,7 @@ final class NodeStorage {
         return machine.work();
     }
 
-    LogStore logStore() {
+    NodeLog log() {
         return log;
     }
 
@@ -94,22 +92,6 @@ final class NodeStorage {
 
     long usableBytes() {
         return machine.volume().usableBytes();
-    }
-
-    int unsynced() {
-        return disk.unsynced();
-    }
-
-    int pendingWrites() {
-        return log.pendingWrites();
-    }
-
-    long waitedNanos() {
-        return log.waitedNanos();
-    }
-
-    DiskCondition health() {
-        return log.health();
     }
 
     /** Initializes an empty disk, durably. */

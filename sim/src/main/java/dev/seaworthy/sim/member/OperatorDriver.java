@@ -16,7 +16,6 @@ import dev.seaworthy.sim.operator.OperatorWorld;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.scenario.ActionKind;
 import dev.seaworthy.sim.scenario.MembershipAction;
-import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.service.RollingRestart;
 import dev.seaworthy.sim.world.Disturbances;
@@ -37,7 +36,7 @@ final class OperatorDriver implements OperatorWorld {
 
     private final World world;
     private final MemberCluster cluster;
-    private final Operator operator;
+    final Operator operator;
     private final List<MembershipAction> actions;
     private final TriggerRegistry triggers = new TriggerRegistry();
     private final int endpoint;
@@ -64,11 +63,7 @@ final class OperatorDriver implements OperatorWorld {
 
     /** An event has happened at a node; it may trigger actions. */
     void onEvent(TriggerEvent event, int node) {
-        triggers.onEvent(event, node, this::onTriggerFired);
-    }
-
-    private void onTriggerFired(int i, int node, Trigger trigger) {
-        schedule(world.now() + trigger.delayNanos(), i, node);
+        triggers.onEvent(event, node, (i, at, trigger) -> schedule(world.now() + trigger.delayNanos(), i, at));
     }
 
     /** Schedules action number {@code i} of the scenario; {@code node} is asked first, or any node if it is 0. */
@@ -86,28 +81,6 @@ final class OperatorDriver implements OperatorWorld {
         } else if (cluster.served() != null && world.now() < world.scenario().healNanos()) {
             cluster.served().clients().perform(action, node);
         }
-    }
-
-    void heal() {
-        operator.heal(world.now());
-    }
-
-    /** See {@link Operator#onRest}. */
-    boolean onRest() {
-        return operator.onRest(world.now());
-    }
-
-    /** Every change the operator has requested. */
-    List<MembershipChange> asked() {
-        return operator.asked();
-    }
-
-    boolean isDone() {
-        return operator.isDone();
-    }
-
-    long waitsSince() {
-        return operator.waitsSince();
     }
 
     /** A request reaches a machine. */

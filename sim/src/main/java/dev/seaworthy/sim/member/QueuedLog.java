@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.sim.disk.InjectedErrorException;
 import dev.seaworthy.sim.disk.MarkOracle;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
@@ -62,17 +63,13 @@ final class QueuedLog implements NodeLog {
 
     static StorageLimits limits(DiskSpec spec) {
         StorageLimits usual = StorageLimits.DEFAULT;
-        return new StorageLimits(
-                Objects.requireNonNullElse(spec.mergeBytesMax(), usual.mergeBytesMax()),
-                Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()),
-                usual.queueBytesMax(),
-                usual.slowNanos(),
-                usual.stalledNanos(),
-                usual.fullBytes(),
-                usual.spaceAgainBytes(),
-                spec.markNanos() == null ? LogDevice.POLL_NANOS : Math.max(LogDevice.POLL_NANOS, spec.markNanos() / 10),
-                Objects.requireNonNullElse(spec.markNanos(), usual.markNanos()),
-                usual.closePatienceNanos());
+        long pollNanos = Math.max(LogDevice.POLL_NANOS, Objects.requireNonNullElse(spec.markNanos(), 0L) / 10);
+        return new RecordDraft<>(usual)
+                .set("mergeBytesMax", Objects.requireNonNullElse(spec.mergeBytesMax(), usual.mergeBytesMax()))
+                .set("queueBatchesMax", Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()))
+                .set("pollNanos", pollNanos)
+                .set("markNanos", Objects.requireNonNullElse(spec.markNanos(), usual.markNanos()))
+                .build();
     }
 
     @Override

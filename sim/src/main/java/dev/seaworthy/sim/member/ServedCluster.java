@@ -5,8 +5,10 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MaintenanceRequest;
@@ -21,7 +23,6 @@ import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
-import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.server.Environment;
@@ -31,6 +32,8 @@ import dev.seaworthy.sim.server.client.ServedClients;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.FaultInjector;
+import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +63,7 @@ final class ServedCluster implements Environment {
         oracles = new ServerOracles(this);
         oracles.configured(0, cluster.founders());
         clients = new ServedClients(this);
-        databases = spec.hasDurableApplication() ? new ServedDatabases(this, cluster.oracles()::committedEntry) : null;
+        databases = spec.hasDurableApplication() ? new ServedDatabases(this) : null;
     }
 
     @Override
@@ -71,11 +74,6 @@ final class ServedCluster implements Environment {
     @Override
     public void onBackup(MaintenanceRequest.Captured backup) {
         cluster.disaster().ifPresent(it -> it.onBackup(backup));
-    }
-
-    @Override
-    public void blockFetched(int node) {
-        cluster.node(node).monitor().countChunk();
     }
 
     @Override
@@ -184,6 +182,26 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public Machine machine(int node) {
+        return world.machine(node);
+    }
+
+    @Override
+    public FaultInjector faults() {
+        return world.faults();
+    }
+
+    @Override
+    public Replica replica(int node) {
+        return cluster.node(node).replica();
+    }
+
+    @Override
+    public LogEntry committedEntry(long index) {
+        return cluster.oracles().committedEntry(index);
+    }
+
+    @Override
     public long countInDatabases() {
         return databases == null ? 0 : databases.count();
     }
@@ -199,18 +217,13 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public boolean isStalled(int node) {
-        return cluster.node(node).replica().isStalled();
-    }
-
-    @Override
     public long leaderKnownTo(int node) {
         return cluster.node(node).core().leaderId();
     }
 
     @Override
     public boolean leads(int node, long term) {
-        return cluster.node(node).isLeader() && termKnownTo(node) == term && !isStopping(node);
+        return cluster.node(node).isLeader() && replica(node).core().term() == term && !isStopping(node);
     }
 
     @Override
@@ -241,11 +254,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public long lastIndex(int node) {
-        return service().monitor().lastIndex(node);
-    }
-
-    @Override
     public void onProposalEnded(ProposalOutcome outcome) {
         if (outcome instanceof ProposalOutcome.Refused refused
                 && RetryPolicy.causeOf(refused.reason()) == Cause.TOO_MANY_REQUESTS) {
@@ -259,20 +267,8 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public long diskFullNanos() {
-        return Math.max(
-                world.faults().lastActiveNanos(FaultKind.FULL_DISK),
-                world.faults().lastActiveNanos(FaultKind.LOW_SPACE));
-    }
-
-    @Override
     public long checkpointFailedNanos() {
         return checkpointFailedNanos;
-    }
-
-    @Override
-    public long localNanosMax(int node, long nanos) {
-        return cluster.node(node).clock().advanceMax(nanos);
     }
 
     @Override
@@ -306,11 +302,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public boolean isActive(FaultKind kind) {
-        return world.faults().isActive(kind);
-    }
-
-    @Override
     public SimServer server(int node) {
         return cluster.node(node).isUp() ? cluster.node(node).process().server() : null;
     }
@@ -328,16 +319,6 @@ final class ServedCluster implements Environment {
     @Override
     public boolean runsNewestRelease(int node) {
         return cluster.node(node).isNewest();
-    }
-
-    @Override
-    public long localNow(int node) {
-        return cluster.node(node).localNow();
-    }
-
-    @Override
-    public long trueAt(int node, long localNanos) {
-        return cluster.node(node).clock().trueAt(localNanos);
     }
 
     @Override
@@ -364,11 +345,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public void disturb(int node) {
-        cluster.service().disturb(node);
-    }
-
-    @Override
     public void onRequest(int node, Request<?> request) {
         clients.onRequest(request).ifPresent(event -> cluster.onEvent(event, node));
     }
@@ -384,46 +360,7 @@ final class ServedCluster implements Environment {
         return cluster.node(node).isUp()
                 && cluster.nodes().stream()
                         .anyMatch(it -> it.isLeader()
-                                && lastIndex(node) < it.core().baseEntry().index());
-    }
-
-    @Override
-    public boolean lacksOnlySpace() {
-        return scenario().faults().stream()
-                .allMatch(it -> it.kind() == FaultKind.LOW_SPACE
-                        || it.kind() == FaultKind.CRASH
-                                && it.node() == scenario().voters()
-                                && it.node() > 2
-                                && it.forNanos() >= scenario().healNanos());
-    }
-
-    @Override
-    public boolean lacksSpace(int node) {
-        return world.faults().suffers(node, FaultKind.LOW_SPACE::equals);
-    }
-
-    @Override
-    public void onSpaceFreed() {
-        world.faults().endAll(FaultKind.LOW_SPACE::equals);
-    }
-
-    @Override
-    public Configuration configurationKnownTo(int node) {
-        return cluster.node(node).core().configuration();
-    }
-
-    @Override
-    public long termKnownTo(int node) {
-        return cluster.node(node).core().term();
-    }
-
-    @Override
-    public long termAt(long index) {
-        return cluster.oracles().committedEntry(index).term();
-    }
-
-    @Override
-    public void unlessDatabaseHangs(int node, Runnable job) {
-        world.machine(node).database().unlessStalled(job);
+                                && service().monitor().lastIndex(node)
+                                        < it.core().baseEntry().index());
     }
 }

@@ -288,7 +288,7 @@ final class SimNode implements Node {
             return;
         }
         endApplication(false);
-        world.emit(() -> new MachineEvent.Killed(id, storage.unsynced()));
+        world.emit(() -> new MachineEvent.Killed(id, storage.disk().unsynced()));
         storage.close();
         machine.endProcess();
         end();
@@ -362,7 +362,7 @@ final class SimNode implements Node {
     /** The machine loses power right after everything written has reached the disk. */
     void powerDownKeepingAll() {
         endApplication(true);
-        machine.failPower(incarnation, storage.unsynced());
+        machine.failPower(incarnation, storage.disk().unsynced());
         if (isUp()) {
             end();
         }

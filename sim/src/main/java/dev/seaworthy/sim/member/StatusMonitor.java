@@ -68,7 +68,7 @@ final class StatusMonitor {
         String excuse = isDue ? null : "a voter is unstable, or may be in backoff";
         if (priorities.getMin() < priorityOf(leader)) {
             String what = " leads in place of a voter with a better priority";
-            service.obligations().pending(Obligation.PRIORITY, leader, excuse, 0, Sentence.node(leader), what);
+            service.pending(Obligation.PRIORITY, leader, excuse, 0, Sentence.node(leader), what);
         } else if (priorities.getMax() > priorityOf(leader)) {
             world.judges(Check.PRIORITY_IS_FOLLOWED, excuse);
         }

@@ -16,7 +16,6 @@ import java.util.Locale;
 
 /** Describes messages for events. For one message. */
 public final class PacketFactory implements Message.Handler {
-    private MessageType type;
     private Packet packet;
 
     private PacketFactory() {}
@@ -62,31 +61,31 @@ public final class PacketFactory implements Message.Handler {
 
     @Override
     public void onPreVote(Message.PreVote m) {
-        type = MessageType.PRE_VOTE;
-        request(m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
+        request(MessageType.PRE_VOTE, m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
     }
 
     @Override
     public void onPreVoteReply(Message.PreVoteReply m) {
-        type = MessageType.PRE_VOTE_REPLY;
-        reply(m, m.granted(), 0, m.granted() ? "granted" : "refused");
+        reply(MessageType.PRE_VOTE_REPLY, m, m.granted(), 0, m.granted() ? "granted" : "refused");
     }
 
     @Override
     public void onRequestVote(Message.RequestVote m) {
-        type = MessageType.REQUEST_VOTE;
-        request(m, m.last().index(), 0, "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : ""));
+        request(
+                MessageType.REQUEST_VOTE,
+                m,
+                m.last().index(),
+                0,
+                "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : ""));
     }
 
     @Override
     public void onRequestVoteReply(Message.RequestVoteReply m) {
-        type = MessageType.REQUEST_VOTE_REPLY;
-        reply(m, m.granted(), 0, m.granted() ? "granted" : "refused");
+        reply(MessageType.REQUEST_VOTE_REPLY, m, m.granted(), 0, m.granted() ? "granted" : "refused");
     }
 
     @Override
     public void onAppendEntries(Message.AppendEntries m) {
-        type = MessageType.APPEND_ENTRIES;
         int count = m.entries().count();
         long first = m.prev().index() + 1;
         String carried = count == 0
@@ -95,62 +94,75 @@ public final class PacketFactory implements Message.Handler {
         String rest = carried + " after " + LastEntry.describe(m.prev()) + " commit " + m.leaderCommit()
                 + (m.readSequence() == 0 ? "" : " read " + m.readSequence())
                 + (m.recovered() < 0 ? "" : " recovered " + m.recovered());
-        make(m, false, count == 0 ? 0 : first, count, m.readSequence(), rest);
+        make(MessageType.APPEND_ENTRIES, m, false, count == 0 ? 0 : first, count, m.readSequence(), rest);
     }
 
     @Override
     public void onAppendEntriesReply(Message.AppendEntriesReply m) {
-        type = MessageType.APPEND_ENTRIES_REPLY;
         String lacks = "lacks " + m.index() + ", has " + LastEntry.describe(m.hint())
                 + (m.incarnation() == 0 ? "" : " incarnation " + m.incarnation());
         String refused = m.index() == 0 ? "refused" : lacks;
-        make(m, m.success(), m.index(), 0, m.readSequence(), m.success() ? "matches to " + m.index() : refused);
+        make(
+                MessageType.APPEND_ENTRIES_REPLY,
+                m,
+                m.success(),
+                m.index(),
+                0,
+                m.readSequence(),
+                m.success() ? "matches to " + m.index() : refused);
     }
 
     @Override
     public void onInstallSnapshot(Message.InstallSnapshot m) {
-        type = MessageType.INSTALL_SNAPSHOT;
         EntryId last = m.snapshot().last();
         long end = m.offset() + m.chunk().bytes();
         String bytes =
                 ", bytes " + m.offset() + ".." + end + " of " + m.snapshot().bytes();
-        request(m, last.index(), 0, "of entry " + LastEntry.describe(last) + bytes);
+        request(MessageType.INSTALL_SNAPSHOT, m, last.index(), 0, "of entry " + LastEntry.describe(last) + bytes);
     }
 
     @Override
     public void onInstallSnapshotReply(Message.InstallSnapshotReply m) {
-        type = MessageType.INSTALL_SNAPSHOT_REPLY;
         String progress = m.installed() ? " installed" : " has " + m.offset() + " bytes";
-        reply(m, m.installed(), m.last().index(), "of entry " + LastEntry.describe(m.last()) + progress);
+        reply(
+                MessageType.INSTALL_SNAPSHOT_REPLY,
+                m,
+                m.installed(),
+                m.last().index(),
+                "of entry " + LastEntry.describe(m.last()) + progress);
     }
 
     @Override
     public void onTimeoutNow(Message.TimeoutNow m) {
-        type = MessageType.TIMEOUT_NOW;
-        request(m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
+        request(MessageType.TIMEOUT_NOW, m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
     }
 
     @Override
     public void onReadIndex(Message.ReadIndex m) {
-        type = MessageType.READ_INDEX;
-        request(m, 0, m.sequence(), "read " + m.sequence());
+        request(MessageType.READ_INDEX, m, 0, m.sequence(), "read " + m.sequence());
     }
 
     @Override
     public void onReadIndexReply(Message.ReadIndexReply m) {
-        type = MessageType.READ_INDEX_REPLY;
-        make(m, true, m.readIndex(), 0, m.sequence(), "read " + m.sequence() + " at index " + m.readIndex());
+        make(
+                MessageType.READ_INDEX_REPLY,
+                m,
+                true,
+                m.readIndex(),
+                0,
+                m.sequence(),
+                "read " + m.sequence() + " at index " + m.readIndex());
     }
 
-    private void request(Message m, long index, long read, String rest) {
-        make(m, false, index, 0, read, rest);
+    private void request(MessageType type, Message m, long index, long read, String rest) {
+        make(type, m, false, index, 0, read, rest);
     }
 
-    private void reply(Message m, boolean agrees, long index, String rest) {
-        make(m, agrees, index, 0, 0, rest);
+    private void reply(MessageType type, Message m, boolean agrees, long index, String rest) {
+        make(type, m, agrees, index, 0, 0, rest);
     }
 
-    private void make(Message m, boolean agrees, long index, int entries, long read, String rest) {
+    private void make(MessageType type, Message m, boolean agrees, long index, int entries, long read, String rest) {
         packet = new Packet(
                 type, MemberName.in(m.from()), MemberName.in(m.to()), m.term(), agrees, index, entries, read, rest);
     }

@@ -62,8 +62,7 @@ final class CommitOracle {
     void standsOn(int node, EntryId covered, String verb) {
         int entry = at(covered.index());
         if (entry == EntryTree.NONE || tree.term(entry) != covered.term()) {
-            ghost.report(
-                    STATE_MACHINE_SAFETY,
+            report(
                     "SNAPSHOT_OF_ANOTHER_ENTRY",
                     node(node),
                     " ",
@@ -79,8 +78,7 @@ final class CommitOracle {
         }
         long different = logs.firstDifference(node, committed, (int) covered.index());
         if (different != 0) {
-            ghost.report(
-                    STATE_MACHINE_SAFETY,
+            report(
                     "SNAPSHOT_OVER_ANOTHER_LOG",
                     node(node),
                     " ",
@@ -102,8 +100,7 @@ final class CommitOracle {
     /** The node's in-memory log is about to lose its entries from this index (inclusive) on. */
     void truncated(int node, long fromIndex) {
         if (fromIndex <= commitIndexes[node]) {
-            ghost.report(
-                    STATE_MACHINE_SAFETY,
+            report(
                     "COMMITTED_ENTRIES_REMOVED",
                     node(node),
                     " removes entries from ",
@@ -128,8 +125,7 @@ final class CommitOracle {
             return;
         }
         if (commitIndex > logs.last(node)) {
-            ghost.report(
-                    STATE_MACHINE_SAFETY,
+            report(
                     "COMMITTED_BEYOND_LOG",
                     node(node),
                     " committed up to ",
@@ -156,8 +152,7 @@ final class CommitOracle {
     void commit(int node, int index, int entry) {
         if (index <= last) {
             if (committed[index] != entry) {
-                ghost.report(
-                        STATE_MACHINE_SAFETY,
+                report(
                         "COMMITTED_ANOTHER_ENTRY",
                         node(node),
                         " committed ",
@@ -220,5 +215,9 @@ final class CommitOracle {
 
     long commitIndex(int node) {
         return commitIndexes[node];
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(STATE_MACHINE_SAFETY, code, story);
     }
 }

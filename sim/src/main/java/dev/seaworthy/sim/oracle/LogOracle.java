@@ -81,8 +81,7 @@ final class LogOracle {
      */
     void compacted(int node, EntryId base, long covered) {
         if (base.index() > covered || base.index() < logs.base(node)) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "BASE_MOVED",
                     node(node),
                     " starts its log after ",
@@ -92,8 +91,7 @@ final class LogOracle {
                     ", and its snapshot covers entries up to ",
                     covered);
         } else if (base.index() != 0 && tree.term(logs.at(node, base.index())) != base.term()) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "BASE_DIFFERS",
                     node(node),
                     " starts its log after the entry of ",
@@ -139,8 +137,7 @@ final class LogOracle {
     private void setBase(int node, EntryId base, String verb) {
         int id = tree.find(base.index(), base.term());
         if (id == EntryTree.NONE && base.index() != 0) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "UNKNOWN_BASE",
                     node(node),
                     " ",
@@ -157,8 +154,7 @@ final class LogOracle {
     private int place(int node, LogEntry entry, boolean mayCreate, String verb) {
         long last = logs.last(node);
         if (entry.index() != last + 1) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "GAP",
                     node(node),
                     " ",
@@ -173,8 +169,7 @@ final class LogOracle {
         int id = tree.find(entry.index(), entry.term());
         if (id == EntryTree.NONE) {
             if (!mayCreate) {
-                ghost.report(
-                        LOG_MATCHING,
+                report(
                         "ENTRY_OF_NOBODY",
                         node(node),
                         " ",
@@ -214,8 +209,7 @@ final class LogOracle {
     private void compare(int node, int id, LogEntry entry, int predecessor, String verb) {
         LogEntry known = tree.entry(id);
         if (tree.predecessor(id) != predecessor) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "PREDECESSORS_DIFFER",
                     what(node, verb, entry),
                     " after ",
@@ -224,8 +218,7 @@ final class LogOracle {
                     tree.describe(tree.predecessor(id)));
         }
         if (known.kind() != entry.kind()) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "KINDS_DIFFER",
                     what(node, verb, entry),
                     " as ",
@@ -234,8 +227,7 @@ final class LogOracle {
                     known.kind());
         }
         if (known.timeNanos() != entry.timeNanos()) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "TIMES_DIFFER",
                     what(node, verb, entry),
                     " with cluster time ",
@@ -245,8 +237,7 @@ final class LogOracle {
                     " ns");
         }
         if (!Arrays.equals(known.payload(), entry.payload())) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "PAYLOADS_DIFFER",
                     what(node, verb, entry),
                     " with a payload that differs from the one in another log");
@@ -270,5 +261,9 @@ final class LogOracle {
                 index(fromIndex),
                 " to ",
                 logs.last(node));
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(LOG_MATCHING, code, story);
     }
 }

@@ -72,8 +72,7 @@ final class MembershipOracle {
                 outcome instanceof ProposalOutcome.Committed && begun.get(node).remove(change)
                         || !asked.get(node).remove(change) && begun.get(node).remove(change);
         if (outcome instanceof ProposalOutcome.Refused refused && wasBegun) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "REFUSED_AFTER_APPEND",
                     node(node),
                     " refused a change (",
@@ -88,8 +87,7 @@ final class MembershipOracle {
         long index = committed.id().index();
         Configuration reached = ghost.tree().electorate(commits.at(index)).configuration();
         if (index > commits.last() || !reached.equals(change.target())) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "WRONG_CONFIGURATION_REPORTED",
                     node(node),
                     " reports that the entry of ",
@@ -110,8 +108,7 @@ final class MembershipOracle {
         }
         long committed = commits.commitIndex(node);
         if (before.index() > committed) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "CHANGE_WHILE_UNCOMMITTED",
                     what(node, after),
                     " while ",
@@ -120,8 +117,7 @@ final class MembershipOracle {
                     committed);
         }
         if (ghost.tree().term(commits.at(committed)) != elections.leadingTerm(node)) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "CHANGE_BEFORE_OWN_COMMIT",
                     what(node, after),
                     " before it has committed an entry of its own ",
@@ -153,11 +149,9 @@ final class MembershipOracle {
         if (!isStep(before.configuration(), after.configuration())) {
             reportStep(node, before, after);
         } else if (found == null) {
-            ghost.report(
-                    MEMBERSHIP, "UNREQUESTED_CHANGE", what(node, after), ", although this change was never requested");
+            report("UNREQUESTED_CHANGE", what(node, after), ", although this change was never requested");
         } else if (found.expectedIndex() != before.index()) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "CHANGE_OF_ANOTHER_BASE",
                     what(node, after),
                     ", although the request was based on the configuration of ",
@@ -178,8 +172,7 @@ final class MembershipOracle {
     /** A leader appended an entry. */
     void tookIn(int node, LogEntry entry) {
         if (votedOut[node]) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "LEADS_WITHOUT_VOTE",
                     node(node),
                     " appended ",
@@ -227,8 +220,7 @@ final class MembershipOracle {
         boolean beforeAll = index == 0 && configuration.equals(Configuration.NONE);
         if (!beforeAll
                 && (electorate.index() != index || !electorate.configuration().equals(configuration))) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "WRONG_CONFIGURATION_USED",
                     node(node),
                     " uses the configuration of ",
@@ -248,8 +240,7 @@ final class MembershipOracle {
     }
 
     private void reportStep(int node, QuorumConfiguration before, QuorumConfiguration after) {
-        ghost.report(
-                MEMBERSHIP,
+        report(
                 "INVALID_STEP",
                 what(node, after),
                 " (",
@@ -259,5 +250,9 @@ final class MembershipOracle {
                 " (",
                 ghost.roster().describe(before.configuration()),
                 ")");
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(MEMBERSHIP, code, story);
     }
 }

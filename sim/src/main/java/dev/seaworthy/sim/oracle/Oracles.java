@@ -180,8 +180,7 @@ public final class Oracles {
                 && committedConfiguration().members().stream()
                         .mapToInt(it -> (int) it.nodeId())
                         .allMatch(it -> ghost.disks().hardState(it).term() == term
-                                && ghost.holds(
-                                        it, last, ghost.tree().term(ghost.logs().newest(node))));
+                                && ghost.holds(it, last, ghost.lastEntry(node).term()));
     }
 
     /** The whole disk of the machine, which is down, is about to go back to an earlier state. */

@@ -61,8 +61,7 @@ final class PersistBeforeSendOracle {
         if (durable.term() > term || durable.term() == term && candidate.equals(durable.votedFor())) {
             return;
         }
-        ghost.report(
-                PERSIST_BEFORE_SEND,
+        report(
                 "VOTE_NOT_DURABLE",
                 node(node),
                 " sent its vote for ",
@@ -77,8 +76,7 @@ final class PersistBeforeSendOracle {
     void installed(int node, Message.InstallSnapshotReply reply) {
         HardState durable = ghost.disks().hardState(node);
         if (durable.term() < reply.term()) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "SNAPSHOT_TERM_NOT_DURABLE",
                     node(node),
                     " reported in ",
@@ -88,8 +86,7 @@ final class PersistBeforeSendOracle {
                     " while its disk held ",
                     describe(durable));
         } else if (!ghost.holds(node, reply.last().index(), reply.last().term())) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "SNAPSHOT_NOT_DURABLE",
                     node(node),
                     " reported that it has the snapshot of ",
@@ -102,8 +99,7 @@ final class PersistBeforeSendOracle {
     void acknowledged(int node, Message.AppendEntriesReply reply) {
         HardState durable = ghost.disks().hardState(node);
         if (durable.term() < reply.term()) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "ACK_TERM_NOT_DURABLE",
                     node(node),
                     " acknowledged ",
@@ -121,8 +117,7 @@ final class PersistBeforeSendOracle {
 
     private void checkAgainstOwnLog(int node, Message.AppendEntriesReply reply) {
         if (reply.index() > logs.last(node)) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "ACK_BEYOND_LOG",
                     node(node),
                     " acknowledged ",
@@ -170,8 +165,7 @@ final class PersistBeforeSendOracle {
 
     private void reportMissing(int node, Message.AppendEntriesReply reply, long index, long term) {
         long durable = ghost.disks().termAt(node, index);
-        ghost.report(
-                PERSIST_BEFORE_SEND,
+        report(
                 "ACK_NOT_DURABLE",
                 node(node),
                 " acknowledged ",
@@ -191,5 +185,9 @@ final class PersistBeforeSendOracle {
     private String describe(HardState state) {
         return "term " + state.term()
                 + (state.votedFor() == null ? " and no vote" : " and a vote for " + MemberName.of(state.votedFor()));
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(PERSIST_BEFORE_SEND, code, story);
     }
 }

@@ -82,8 +82,7 @@ final class RecoveryOracle {
 
     void started(int node, HardState state) {
         if (hasLost[node] && !state.recovering()) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "LOSS_NOT_RECOVERED",
                     node(node),
                     " lost entries that it may have acknowledged, but starts without recovering them");
@@ -144,8 +143,7 @@ final class RecoveryOracle {
             return;
         }
         if (state.incarnation() != before.incarnation() || state.recovering() && !before.recovering()) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERY_CHANGED",
                     node(node),
                     " went from ",
@@ -172,8 +170,7 @@ final class RecoveryOracle {
         int leader = elections.leaderOf(state.term());
         int member = ghost.roster().numberOn(node);
         if (leader == 0) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERED_WITHOUT_LEADER",
                     node(node),
                     " stopped recovering in ",
@@ -181,8 +178,7 @@ final class RecoveryOracle {
                     ", which never had a leader");
         } else if (electedIn[leader] == state.term()) {
             if (knownIncarnation[leader][member] < state.incarnation()) {
-                ghost.report(
-                        RECOVERY,
+                report(
                         "RECOVERED_UNHEARD",
                         node(node),
                         " stopped recovering although ",
@@ -197,8 +193,7 @@ final class RecoveryOracle {
         }
         long missing = losses.stillMissing(node, commits);
         if (missing != 0) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERED_WITHOUT_COMMITTED",
                     node(node),
                     " stopped recovering although its disk does not hold the committed entry of ",
@@ -210,8 +205,7 @@ final class RecoveryOracle {
     private void checkHolds(int node, int leader, int entry) {
         long index = ghost.tree().index(entry);
         if (entry != EntryTree.NONE && !ghost.holds(node, index, ghost.tree().term(entry))) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERED_TOO_EARLY",
                     node(node),
                     " stopped recovering although its disk does not hold ",
@@ -224,15 +218,14 @@ final class RecoveryOracle {
 
     void roleChanged(int node, RoleName role) {
         if (role != RoleName.FOLLOWER && isRecovering(node)) {
-            ghost.report(RECOVERY, "ROLE_WHILE_RECOVERING", node(node), " became ", role, " although it is recovering");
+            report("ROLE_WHILE_RECOVERING", node(node), " became ", role, " although it is recovering");
         }
     }
 
     /** The node asks for votes or pre-votes. */
     void onCampaign(int node, long term) {
         if (isRecovering(node)) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "CAMPAIGN_WHILE_RECOVERING",
                     node(node),
                     " campaigns for ",
@@ -251,8 +244,7 @@ final class RecoveryOracle {
     /** The node grants a vote or a pre-vote. */
     void onGrant(int node, Member candidate, String what) {
         if (isRecovering(node)) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "VOTE_WHILE_RECOVERING",
                     node(node),
                     " gives ",
@@ -266,8 +258,7 @@ final class RecoveryOracle {
     /** The node reports how much of the log it holds, as a replica of this incarnation. */
     void onLogReport(int node, long incarnation) {
         if (incarnation != ghost.hardState(node).incarnation()) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "WRONG_INCARNATION",
                     node(node),
                     " of incarnation ",
@@ -279,5 +270,9 @@ final class RecoveryOracle {
 
     private static String describe(HardState state) {
         return "incarnation " + state.incarnation() + (state.recovering() ? ", recovering" : "");
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(RECOVERY, code, story);
     }
 }

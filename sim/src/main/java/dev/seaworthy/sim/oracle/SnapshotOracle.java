@@ -68,8 +68,7 @@ final class SnapshotOracle {
     void saved(int node, SnapshotMeta snapshot) {
         long index = snapshot.last().index();
         if (index > applications.appliedIndex(node)) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "SAVED_AHEAD",
                     node(node),
                     " saved a snapshot of ",
@@ -91,8 +90,7 @@ final class SnapshotOracle {
     void compacted(int node, SnapshotMeta snapshot) {
         check(node, snapshot, "compacts its log after");
         if (!snapshot.equals(saved[node]) && !snapshot.equals(received[node])) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "COMPACTED_BEFORE_DURABLE",
                     node(node),
                     " compacts its log after a snapshot of ",
@@ -107,8 +105,7 @@ final class SnapshotOracle {
         long index = snapshot.last().index();
         check(node, snapshot, "installs");
         if (!snapshot.equals(received[node])) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "INSTALLED_INCOMPLETE",
                     node(node),
                     " installs a snapshot of ",
@@ -116,8 +113,7 @@ final class SnapshotOracle {
                     " that has not arrived complete and undamaged");
         }
         if (index <= commits.commitIndex(node)) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "INSTALLED_OVER_COMMITTED",
                     node(node),
                     " installs a snapshot of ",
@@ -135,8 +131,7 @@ final class SnapshotOracle {
         LogStart start = ghost.disks().start(node);
         boolean onDisk = start != null && start.snapshot().equals(snapshot);
         if (onDisk || snapshot.equals(stands[node])) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "DROPPED_NEEDED",
                     node(node),
                     " drops the snapshot of ",
@@ -162,8 +157,7 @@ final class SnapshotOracle {
         long term = ghost.disks().termAt(node, last.index() + 1);
         int next = ghost.tree().find(last.index() + 1, term);
         if (term != 0 && ghost.tree().predecessor(next) != ghost.tree().find(last.index(), last.term())) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "KEPT_FOREIGN_ENTRY",
                     node(node),
                     " installed a snapshot of ",
@@ -180,8 +174,7 @@ final class SnapshotOracle {
         EntryId last = snapshot.last();
         int entry = commits.at(last.index());
         if (entry == EntryTree.NONE || tree.term(entry) != last.term()) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "SNAPSHOT_OF_ANOTHER_ENTRY",
                     what(node, verb, last),
                     ", where ",
@@ -192,8 +185,7 @@ final class SnapshotOracle {
         QuorumConfiguration electorate = tree.electorate(entry);
         if (snapshot.configurationIndex() != electorate.index()
                 || !snapshot.configuration().equals(electorate.configuration())) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "WRONG_CONFIGURATION",
                     what(node, verb, last),
                     " with the configuration of ",
@@ -207,8 +199,7 @@ final class SnapshotOracle {
                     ") is in force there");
         }
         if (snapshot.timeNanos() != tree.entry(entry).timeNanos()) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "WRONG_CLUSTER_TIME",
                     what(node, verb, last),
                     " with cluster time ",
@@ -219,8 +210,7 @@ final class SnapshotOracle {
         }
         SnapshotMeta first = firsts.computeIfAbsent(last.index(), index -> snapshot);
         if (!first.equals(snapshot)) {
-            ghost.report(
-                    SNAPSHOT,
+            report(
                     "CONTENTS_DIFFER",
                     what(node, verb, last),
                     " whose content differs from the first snapshot of that index: ",
@@ -238,5 +228,9 @@ final class SnapshotOracle {
 
     private static Sentence what(int node, String verb, EntryId last) {
         return Sentence.of(node(node), " ", verb, " a snapshot of ", index(last.index()), ", ", term(last.term()));
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(SNAPSHOT, code, story);
     }
 }

@@ -47,8 +47,7 @@ final class TransferOracle {
                     what,
                     "although it does not vote in ",
                     ghost.electorate(node).describe());
-        } else if (message.last().index() != ghost.tree().index(newest)
-                || message.last().term() != ghost.tree().term(newest)) {
+        } else if (!message.last().equals(ghost.lastEntry(node))) {
             ghost.report(
                     TRANSFER,
                     "WRONG_LAST_ENTRY",

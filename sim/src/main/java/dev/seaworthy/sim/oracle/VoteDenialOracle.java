@@ -4,7 +4,6 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.Effect;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
@@ -50,7 +49,7 @@ final class VoteDenialOracle {
         asked[node] = null;
         HardState state = ghost.hardState(node);
         boolean isFree = preVote || state.votedFor() == null;
-        if (isFree && !state.recovering() && !LastEntry.isBehind(LastEntry.of(question), newestOf(node))) {
+        if (isFree && !state.recovering() && !LastEntry.isBehind(LastEntry.of(question), ghost.lastEntry(node))) {
             ghost.report(
                     VOTE_DENIED,
                     "DENIED",
@@ -64,7 +63,7 @@ final class VoteDenialOracle {
                     ", although it had not voted for another candidate and the candidate's log (last entry ",
                     LastEntry.describe(LastEntry.of(question)),
                     ") is at least as up-to-date as its own (last entry ",
-                    LastEntry.describe(newestOf(node)),
+                    LastEntry.describe(ghost.lastEntry(node)),
                     ")");
         }
     }
@@ -91,10 +90,5 @@ final class VoteDenialOracle {
                     ": ",
                     effect.reason().sentence());
         }
-    }
-
-    private EntryId newestOf(int node) {
-        int newest = ghost.logs().newest(node);
-        return new EntryId(ghost.tree().term(newest), ghost.tree().index(newest));
     }
 }

@@ -3,11 +3,14 @@ package dev.seaworthy.sim.report;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.CrashViolation;
 import dev.seaworthy.sim.event.ProtocolEvent.Halted;
+import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.ThrownException;
 import dev.seaworthy.sim.report.Recording.Event;
 import dev.seaworthy.sim.report.Recording.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +35,11 @@ record FailureParts(
     /** Analyzes the violation of a run. */
     static FailureParts of(Recording recording, Violation violation) {
         boolean isCrash = violation.property().equals(CrashViolation.PROPERTY);
-        Event deed = isCrash ? lastWriteOf(recording, lastOfANode(recording)) : causeOfTheVerdict(recording);
+        Event deed = isCrash
+                ? last(recording, FailureParts::isOfANode)
+                        .map(it -> lastWriteOf(recording, it))
+                        .orElse(null)
+                : causeOfTheVerdict(recording);
         Event step = deed == null ? null : beginning(recording, deed);
         String place = deed == null ? "" : deed.place();
         ThrownException thrown = violation.violated().thrown();
@@ -41,46 +48,26 @@ record FailureParts(
             String rule = rule(thrown.type(), thrown.message(), thrown.frames());
             return new FailureParts(place, step, deed, rule, thrown.message(), words, sorted(thrown.frames()));
         }
-        Halted halted = violation.property().equals(Halted.PROPERTY) ? haltIn(recording) : null;
-        return halted != null
+        Optional<RunEvent> halt =
+                last(recording, it -> it.event() instanceof Halted).map(Event::event);
+        return violation.property().equals(Halted.PROPERTY) && halt.orElse(null) instanceof Halted halted
                 ? new FailureParts(place, step, deed, halted(halted.code()), halted.evidence(), "", List.of())
                 : new FailureParts(place, step, deed, "", violation.story(), "", List.of());
-    }
-
-    private static Halted haltIn(Recording recording) {
-        Halted last = null;
-        for (Event event : recording.events()) {
-            last = event.event() instanceof Halted halted ? halted : last;
-        }
-        return last;
     }
 
     private static boolean isOfANode(Event event) {
         return event.place().startsWith("n");
     }
 
-    private static Event lastOfANode(Recording recording) {
-        List<Event> events = recording.events();
-        for (int i = events.size() - 1; i >= 0; i--) {
-            if (isOfANode(events.get(i))) {
-                return events.get(i);
-            }
-        }
-        return null;
+    private static Optional<Event> last(Recording recording, Predicate<Event> wanted) {
+        return recording.events().stream().filter(wanted).reduce((earlier, later) -> later);
     }
 
     /** The last write that the node requested at that instant, or else the event itself. */
     private static Event lastWriteOf(Recording recording, Event last) {
-        Event found = last;
-        for (Event event : recording.events()) {
-            boolean isThen = last != null
-                    && event.atNanos() == last.atNanos()
-                    && event.place().equals(last.place());
-            if (isThen && event.kind() == Kind.WRITE) {
-                found = event;
-            }
-        }
-        return found;
+        Predicate<Event> isThen =
+                it -> it.atNanos() == last.atNanos() && it.place().equals(last.place());
+        return last(recording, isThen.and(it -> it.kind() == Kind.WRITE)).orElse(last);
     }
 
     private static Event causeOfTheVerdict(Recording recording) {

@@ -8,21 +8,14 @@ import dev.seaworthy.sim.scenario.RequestFeature;
 import java.util.Collection;
 import java.util.List;
 
-/** Draws keys and ranges from a small set, so that requests conflict. Not thread safe. */
-public final class KeyGenerator {
+/**
+ * Draws keys and ranges from a small set, so that requests conflict. Not thread safe.
+ *
+ * @param count the number of ordinary keys, which are {@code k0}, {@code k1} and so on
+ */
+public record KeyGenerator(DrawSequence draws, Collection<RequestFeature> features, int count) {
     private static final List<String> BINARY_KEYS =
             List.of("\0", "\0\0", "k", "k\0", "k1\0", "k1\377", "k\377", "k\377\377", "l", "\200", "\377", "\377\377");
-
-    private final DrawSequence draws;
-    private final Collection<RequestFeature> features;
-    private final int count;
-
-    /** @param count the number of ordinary keys, which are {@code k0}, {@code k1} and so on */
-    public KeyGenerator(DrawSequence draws, Collection<RequestFeature> features, int count) {
-        this.draws = draws;
-        this.features = features;
-        this.count = count;
-    }
 
     /** One key. */
     public byte[] key() {

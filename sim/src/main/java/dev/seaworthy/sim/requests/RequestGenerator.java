@@ -17,8 +17,12 @@ import dev.seaworthy.sim.scenario.RequestFeature;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws queries and writes, with all their options, alone and in nested transactions. Not thread safe. */
-public final class RequestGenerator {
+/**
+ * Draws queries and writes, with all their options, alone and in nested transactions. Not thread safe.
+ *
+ * @param keys uses the same draws, and has the features of the requests
+ */
+public record RequestGenerator(DrawSequence draws, KeyGenerator keys, Context context) {
     private static final int REVISIONS_BACK = 8;
     private static final int DEPTH_MAX = 2;
     private static final List<String> SHARED_VALUES = List.of("", "c2", "c2\0", "d");
@@ -36,17 +40,6 @@ public final class RequestGenerator {
 
         /** A value that no other request has. */
         byte[] uniqueValue();
-    }
-
-    private final DrawSequence draws;
-    private final KeyGenerator keys;
-    private final Context context;
-
-    /** @param keys uses the same draws, and has the features of the requests */
-    public RequestGenerator(DrawSequence draws, KeyGenerator keys, Context context) {
-        this.draws = draws;
-        this.keys = keys;
-        this.context = context;
     }
 
     /** A range, a transaction that only reads, or a hash. */

@@ -24,9 +24,7 @@ public final class ApplicationScenarios {
     private ApplicationScenarios(Scenario drawn, Hazards hazards) {
         this.drawn = drawn;
         dice = new Dice(new KeyedRandom(drawn.seed()), Dice.Part.DATABASE_FAULTS);
-        plan = new FaultPlan(drawn.nodes(), drawn.voters(), drawn.limits(), drawn.healNanos(), hazards);
-        plan.faults().addAll(drawn.faults());
-        plan.actions().addAll(drawn.actions());
+        plan = FaultPlan.of(drawn, hazards);
     }
 
     /** The scenario for a user's state machine. */

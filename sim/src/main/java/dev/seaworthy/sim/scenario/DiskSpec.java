@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.sim.kernel.RecordDraft;
+
 /**
  * The latencies of a disk without faults. After a crash, some prefix of the unsynced writes survives.
  *
@@ -82,16 +84,12 @@ public record DiskSpec(
 
     /** This disk with other latencies and the same queue. */
     public DiskSpec withTimes(long syncMin, long syncMean, long readMean, long snapshotMean) {
-        return new DiskSpec(
-                syncMin,
-                syncMean,
-                readMean,
-                snapshotMean,
-                mergeBytesMax,
-                queueBatchesMax,
-                snapshotsNeedSpace,
-                markNanos,
-                store);
+        return new RecordDraft<>(this)
+                .set("syncMinNanos", syncMin)
+                .set("syncMeanNanos", syncMean)
+                .set("readMeanNanos", readMean)
+                .set("snapshotMeanNanos", snapshotMean)
+                .build();
     }
 
     /** Whether a full disk also affects snapshots. */

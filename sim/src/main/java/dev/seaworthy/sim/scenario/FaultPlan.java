@@ -8,47 +8,34 @@ import java.util.List;
  * Collects the faults and operator actions of a scenario under construction, and provides what drawing them requires:
  * the number of machines and of initial voters, and the election timeout as the unit of time. Not thread safe.
  */
-final class FaultPlan {
-    private final int nodes;
-    private final int voters;
-    private final Limits limits;
-    private final long healNanos;
-    private final Hazards hazards;
-    private final List<Fault> faults;
-    private final List<MembershipAction> actions = new ArrayList<>();
+record FaultPlan(
+        int nodes,
+        int voters,
+        Limits limits,
+        long healNanos,
+        Hazards hazards,
+        List<Fault> faults,
+        List<MembershipAction> actions) {
 
     FaultPlan(int nodes, int voters, Limits limits, long healNanos, Hazards hazards) {
-        this(nodes, voters, limits, healNanos, hazards, new ArrayList<>());
+        this(nodes, voters, limits, healNanos, hazards, new ArrayList<>(), new ArrayList<>());
     }
 
-    private FaultPlan(int nodes, int voters, Limits limits, long healNanos, Hazards hazards, List<Fault> faults) {
-        this.faults = faults;
-        this.nodes = nodes;
-        this.voters = voters;
-        this.limits = limits;
-        this.healNanos = healNanos;
-        this.hazards = hazards;
+    /** A plan that begins with the faults and actions of a scenario. */
+    static FaultPlan of(Scenario drawn, Hazards hazards) {
+        FaultPlan plan = new FaultPlan(drawn.nodes(), drawn.voters(), drawn.limits(), drawn.healNanos(), hazards);
+        plan.faults.addAll(drawn.faults());
+        plan.actions.addAll(drawn.actions());
+        return plan;
     }
 
     /** A view that adds its faults to this plan, and lets them begin before this time. */
     FaultPlan until(long nanos) {
-        return new FaultPlan(nodes, voters, limits, nanos, hazards, faults);
+        return new FaultPlan(nodes, voters, limits, nanos, hazards, faults, new ArrayList<>());
     }
 
     boolean allows(FaultKind kind) {
         return hazards.allows(kind);
-    }
-
-    int nodes() {
-        return nodes;
-    }
-
-    int voters() {
-        return voters;
-    }
-
-    long healNanos() {
-        return healNanos;
     }
 
     /** The shortest election timeout. */
@@ -64,14 +51,6 @@ final class FaultPlan {
     /** How long a disk may acknowledge nothing before it counts as stalled. */
     long stallNanos() {
         return limits.diskStallNanos();
-    }
-
-    List<Fault> faults() {
-        return faults;
-    }
-
-    List<MembershipAction> actions() {
-        return actions;
     }
 
     /** Adds a fault that strikes at a time. */

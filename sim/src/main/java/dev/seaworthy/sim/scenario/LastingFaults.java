@@ -3,7 +3,7 @@ package dev.seaworthy.sim.scenario;
 import java.util.List;
 
 /** Draws faults that keep a minority of the voters broken until the heal, while the others have to serve. */
-final class LastingFaults {
+record LastingFaults(Dice random, FaultPlan plan) {
     private static final List<FaultKind> KINDS = List.of(
             FaultKind.CRASH,
             FaultKind.KILL,
@@ -21,14 +21,6 @@ final class LastingFaults {
 
     private static final int FLAPPING_PERCENT = 20;
     private static final int LEADER_PERCENT = 30;
-
-    private final Dice random;
-    private final FaultPlan plan;
-
-    LastingFaults(Dice random, FaultPlan plan) {
-        this.random = random;
-        this.plan = plan;
-    }
 
     /** Breaks the largest minority, up to this time. */
     void add(long untilNanos) {

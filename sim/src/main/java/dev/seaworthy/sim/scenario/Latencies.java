@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.sim.kernel.RecordDraft;
 
 /** The network and the disks of a scenario, without faults. */
 record Latencies(NetworkSpec network, DiskSpec disk) {
@@ -18,30 +19,20 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
         boolean slowDisks = dice.chance(70);
         boolean slowNetwork = !slowDisks || dice.chance(30);
         return new Latencies(
-                new NetworkSpec(
-                                slowNetwork ? delayNanos : network.delayMinNanos(),
-                                network.delayMeanNanos(),
-                                network.tailPpm(),
-                                network.tailNanos(),
-                                network.lossPpm(),
-                                network.duplicationPpm(),
-                                network.inOrder())
-                        .withQueueBytesMax(network.queueBytesMax()),
+                new RecordDraft<>(network)
+                        .set("delayMinNanos", slowNetwork ? delayNanos : network.delayMinNanos())
+                        .build(),
                 slowDisks ? slowed(syncNanos) : disk);
     }
 
     /** If each slow sync served only a few entries, the clients' retries would outgrow the disk without any fault. */
     private DiskSpec slowed(long syncNanos) {
-        return new DiskSpec(
-                syncNanos,
-                syncNanos / 16,
-                disk.readMeanNanos(),
-                disk.snapshotMeanNanos(),
-                disk.mergeBytesMax() == null ? null : Math.max(SLOW_MERGE_BYTES_MIN, disk.mergeBytesMax()),
-                disk.queueBatchesMax(),
-                disk.snapshotsNeedSpace(),
-                disk.markNanos(),
-                disk.store());
+        Long mergeBytesMax = disk.mergeBytesMax();
+        return new RecordDraft<>(disk)
+                .set("syncMinNanos", syncNanos)
+                .set("syncMeanNanos", syncNanos / 16)
+                .set("mergeBytesMax", mergeBytesMax == null ? null : Math.max(SLOW_MERGE_BYTES_MIN, mergeBytesMax))
+                .build();
     }
 
     /** These limits with timeouts that are longer by a sync and a round trip. */

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.scenario;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -198,10 +199,7 @@ public final class ScenarioGenerator {
         int entryBytesMax = random.chance(SMALL_ENTRIES_PERCENT)
                 ? server.valueBytesMax() + random.logUniform(250, 1_000)
                 : scenario.limits().entryBytesMax();
-        FaultPlan plan =
-                new FaultPlan(scenario.nodes(), scenario.voters(), scenario.limits(), scenario.healNanos(), hazards);
-        plan.faults().addAll(scenario.faults());
-        plan.actions().addAll(scenario.actions());
+        FaultPlan plan = FaultPlan.of(scenario, hazards);
         String name = scenario.profile();
         if (profile == Profile.TRIGGERED && random.chance(SERVER_TEMPLATE_PERCENT)) {
             ServerTemplate template = random.oneOf(ServerTemplate.values());
@@ -298,29 +296,25 @@ public final class ScenarioGenerator {
         new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
         boolean noisy = hazards.allows(Hazards.Circumstance.NOISE);
         boolean sameNetwork = parent.network().hasNoNoise() || noisy;
-        return new Scenario(
-                Scenario.FORMAT,
-                seed,
-                Profile.CORPUS.word() + ": " + entry.name(),
-                parent.nodes(),
-                parent.voters(),
-                limits,
-                parent.replica(),
-                sameNetwork && (slow || random.chance(60))
-                        ? parent.network()
-                        : settings().network(limits),
-                slow || random.chance(60) ? parent.disk() : settings().disk(limits, seed),
-                mutation.machines(hazards),
-                parent.sessions(),
-                mutation.isBusy() ? workload(timeouts, mutation.healNanos(), slow) : parent.workload(),
-                plan.actions(),
-                plan.faults(),
-                mutation.healNanos(),
-                mutation.isBusy() ? null : parent.operations(),
-                null,
-                parent.server(),
-                parent.transferAtRest(),
-                null);
+        NetworkSpec network = sameNetwork && (slow || random.chance(60))
+                ? parent.network()
+                : settings().network(limits);
+        return new RecordDraft<>(parent)
+                .set("seed", seed)
+                .set("profile", Profile.CORPUS.word() + ": " + entry.name())
+                .set("network", network)
+                .set(
+                        "disk",
+                        slow || random.chance(60) ? parent.disk() : settings().disk(limits, seed))
+                .set("machines", mutation.machines(hazards))
+                .set("workload", mutation.isBusy() ? workload(timeouts, mutation.healNanos(), slow) : parent.workload())
+                .set("actions", plan.actions())
+                .set("faults", plan.faults())
+                .set("healNanos", mutation.healNanos())
+                .set("operations", mutation.isBusy() ? null : parent.operations())
+                .set("expect", null)
+                .set("durable", null)
+                .build();
     }
 
     private SettingsGenerator settings() {

@@ -7,7 +7,6 @@ import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.scenario.Hazards.Circumstance;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +14,7 @@ import java.util.Set;
  * Draws the settings of a scenario, as opposed to its events: limits, network, disks and machines. In the swarm profile
  * they range over orders of magnitude. Immutable.
  */
-final class SettingsGenerator {
+record SettingsGenerator(KeyedRandom draws, Profile profile, Hazards hazards, Set<TemplateRequirement> requirements) {
     /** How many turns leave work on a slow state machine to the next one. */
     private static final int SLOW_TURNS_PPM = 100_000;
 
@@ -31,19 +30,6 @@ final class SettingsGenerator {
         Capabilities.TRANSFER | Capabilities.SNAPSHOT | Capabilities.READ_INDEX,
         Capabilities.ALL & ~Capabilities.LEASE
     };
-
-    private final KeyedRandom draws;
-    private final Profile profile;
-    private final Hazards hazards;
-    private final Set<TemplateRequirement> requirements;
-
-    SettingsGenerator(KeyedRandom draws, Profile profile, Hazards hazards, Set<TemplateRequirement> requirements) {
-        this.draws = draws;
-        this.profile = profile;
-        this.hazards = hazards;
-        this.requirements =
-                requirements.isEmpty() ? EnumSet.noneOf(TemplateRequirement.class) : EnumSet.copyOf(requirements);
-    }
 
     /**
      * Draws how many of {@code nodes} machines are voters at first. If {@code nodes} is 0, draws the number of voters

@@ -3,14 +3,7 @@ package dev.seaworthy.sim.scenario;
 import java.util.stream.Stream;
 
 /** Draws operator actions that begin at times unrelated to the protocol. */
-final class TimedActions {
-    private final Dice random;
-    private final FaultPlan plan;
-
-    TimedActions(Dice random, FaultPlan plan) {
-        this.random = random;
-        this.plan = plan;
-    }
+record TimedActions(Dice random, FaultPlan plan) {
 
     /** Adds {@code count} actions. */
     void add(int count) {

@@ -4,14 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Draws faults that strike at times unrelated to the protocol. */
-final class TimedFaults {
-    private final Dice random;
-    private final FaultPlan plan;
-
-    TimedFaults(Dice random, FaultPlan plan) {
-        this.random = random;
-        this.plan = plan;
-    }
+record TimedFaults(Dice random, FaultPlan plan) {
 
     /** Adds {@code count} faults of these kinds, some of which strike several nodes at once. */
     void add(int count, List<FaultKind> kinds) {

@@ -140,7 +140,7 @@ public final class Connection {
     /** A fault that may be long over has broken a relay's connection, and only now has an effect. */
     private void disturbRelay() {
         if (isRelaying()) {
-            world.disturb(toServer.from);
+            world.service().disturb(toServer.from);
         }
     }
 

@@ -8,7 +8,6 @@ import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.network.SimNetwork;
-import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.server.oracle.ClusterFacts;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
 import java.util.function.Supplier;
@@ -26,9 +25,6 @@ public interface Environment extends ClusterFacts {
     /** Null unless the application is durable. */
     ServedDatabases databases();
 
-    /** A machine has fetched a block of a checkpoint, which counts as progress. */
-    void blockFetched(int node);
-
     /** A fault has failed a machine's checkpoint, so members that need one wait until it tries again. */
     void checkpointFailed(int node);
 
@@ -42,9 +38,6 @@ public interface Environment extends ClusterFacts {
     /** Passes an event to the run's listener, if there is one. */
     void emit(Supplier<RunEvent> event);
 
-    /** Whether a fault of this kind has begun and not ended. */
-    boolean isActive(FaultKind kind);
-
     /** The server of a machine; null while it is down. */
     SimServer server(int node);
 
@@ -53,20 +46,11 @@ public interface Environment extends ClusterFacts {
 
     boolean isPaused(int node);
 
-    /** The reading of a machine's clock. */
-    long localNow(int node);
-
-    /** The earliest time at which a machine's clock shows at least {@code localNanos}. */
-    long trueAt(int node, long localNanos);
-
     /** A server asks its replica for a membership change. */
     void membershipAsked(int node, MembershipChange change);
 
     /** A replica reports the outcome of a membership change to its server. */
     void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome);
-
-    /** Something may hold up the calls at a member for a while; if that leads, at all members. */
-    void disturb(int node);
 
     /** A client's request has reached a server. It may trigger faults and actions. */
     void onRequest(int node, Request<?> request);
@@ -74,23 +58,11 @@ public interface Environment extends ClusterFacts {
     /** Whether a machine passes its readiness probe, without the read. */
     boolean isReady(int node);
 
-    /** Whether the only faults are a lack of space, and perhaps the lasting loss of the last voter. */
-    boolean lacksOnlySpace();
-
-    /** Whether a node has that fault now. */
-    boolean lacksSpace(int node);
-
     /** Whether a running node lacks entries that the leader has compacted. */
     boolean needsSnapshot(int node);
 
-    /** The operator has done all that frees disk space. */
-    void onSpaceFreed();
-
     /** A replica reports the outcome of a proposal to its server. */
     void onProposalEnded(ProposalOutcome outcome);
-
-    /** Runs a job of a database now, or when the fault that holds it has ended. */
-    void unlessDatabaseHangs(int node, Runnable job);
 
     /** A server has answered a call with a backup, whose files last until this returns. */
     void onBackup(MaintenanceRequest.Captured backup);

@@ -116,7 +116,7 @@ public final class RemoteCall<R> {
         at.oracle().arrived(record);
         at.input(() -> handle = at.core().submit(call, new ServerEnd()));
         if (call.request() instanceof MaintenanceRequest.MoveLeader && !endedAtServer) {
-            world.disturb(at.node());
+            world.service().disturb(at.node());
         }
         if (!call.relayed()) {
             world.onRequest(at.node(), call.request());
@@ -126,7 +126,7 @@ public final class RemoteCall<R> {
     /** The client has cancelled the call, has read its response, or is gone. */
     void closeAtServer() {
         if (handle != null) {
-            record.cancel(world);
+            record.cancel();
             server.core().close(handle);
             handle = null;
         }

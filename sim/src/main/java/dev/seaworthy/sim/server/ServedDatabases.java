@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 
 /**
  * The files of the durable applications of a served run, and the application in memory that they must equal. That one
@@ -23,7 +22,6 @@ import java.util.function.LongFunction;
  */
 public final class ServedDatabases {
     private final Environment world;
-    private final LongFunction<LogEntry> committed;
     private final CounterMachine counter = new CounterMachine();
     private final ApplicationStateMachine reference;
 
@@ -36,10 +34,8 @@ public final class ServedDatabases {
     /** Null until a process starts. */
     private Path root;
 
-    /** @param committed the committed entry at an index */
-    public ServedDatabases(Environment world, LongFunction<LogEntry> committed) {
+    public ServedDatabases(Environment world) {
         this.world = world;
-        this.committed = committed;
         reference = new ApplicationStateMachine(
                 new PublishingCounter(counter, world, ApplicationSpec.NEWEST_VERSION, /* reports= */ true),
                 world.spec().application().toLimits());
@@ -59,7 +55,7 @@ public final class ServedDatabases {
     /** Whether a database has the count, timers, events and version that follow from its last command. */
     boolean isCorrect(Database database) {
         while (reachedIndex < database.lastCommand()) {
-            execute(committed.apply(reachedIndex + 1));
+            execute(world.committedEntry(reachedIndex + 1));
         }
         byte[] count = ((DurableCounter) database.machine()).query(new byte[0]);
         return Arrays.equals(states.get(database.lastCommand()), stateOf(database.application(), count));

@@ -13,6 +13,7 @@ import dev.seaworthy.sim.durable.InjectedFailure;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.world.DiskQueue;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
@@ -85,8 +86,8 @@ final class ServerDatabase implements DurableObserver {
     private void later(StateWorkers.Lane lane, Runnable action) {
         long nanosMax =
                 world.scenario().limits().electionTimeoutMinNanos() / (lane == StateWorkers.Lane.CHECKPOINT ? 4 : 50);
-        server.schedule(
-                world.now() + draws.between(0, nanosMax), () -> world.unlessDatabaseHangs(server.node(), action));
+        DiskQueue database = world.machine(server.node()).database();
+        server.schedule(world.now() + draws.between(0, nanosMax), () -> database.unlessStalled(action));
     }
 
     /** A backup must have the database as it was after the last command of its captured state. */
@@ -120,7 +121,7 @@ final class ServerDatabase implements DurableObserver {
 
     @Override
     public void onBlock(int bytes, boolean reused) {
-        world.blockFetched(server.node());
+        world.service().monitor().onChunk(server.node());
     }
 
     @Override

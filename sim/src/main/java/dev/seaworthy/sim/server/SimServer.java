@@ -361,7 +361,7 @@ public final class SimServer {
                 if (world.spec().stress() != null
                         && world.now() < world.scenario().healNanos()) {
                     busyUntilNanos = world.now() + world.spec().stress().stepNanos();
-                    world.disturb(node);
+                    world.service().disturb(node);
                 }
             }
         }

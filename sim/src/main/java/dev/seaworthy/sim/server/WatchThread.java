@@ -7,6 +7,7 @@ import dev.seaworthy.server.watch.WatchCore;
 import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.server.oracle.WatchBufferOracle;
+import dev.seaworthy.sim.world.MachineClock;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 
@@ -17,6 +18,7 @@ final class WatchThread {
     private final Environment world;
     private final SimServer server;
     private final DrawSequence draws;
+    private final MachineClock clock;
     private final ViewQueue views;
     private final WatchCore core;
     private final WatchBufferOracle oracle;
@@ -33,6 +35,7 @@ final class WatchThread {
         this.world = world;
         this.server = server;
         this.draws = draws;
+        clock = world.machine(server.node()).clock();
         views = new ViewQueue(first);
         WatchLimits limits = world.spec().watchLimits();
         // In proportion to the drawn limits, so that slow readers reach both.
@@ -69,7 +72,7 @@ final class WatchThread {
         if (deadline == WatchCore.NEVER) {
             return;
         }
-        long due = deadline == 0 ? world.now() : Math.max(world.now(), world.trueAt(server.node(), deadline));
+        long due = deadline == 0 ? world.now() : Math.max(world.now(), clock.trueAt(deadline));
         if (due < dueNanos) {
             long meanNanos = world.spec().workerMeanNanos() * (draws.percent(STALL_PERCENT) ? 10 : 1);
             long at = due + 1 + draws.exponential(meanNanos);
@@ -85,7 +88,7 @@ final class WatchThread {
         }
         if (!world.isPaused(server.node())) {
             delayNanos = at - dueNanos;
-            long now = world.localNow(server.node());
+            long now = clock.now();
             while (!tasks.isEmpty()) {
                 tasks.remove().accept(now);
             }

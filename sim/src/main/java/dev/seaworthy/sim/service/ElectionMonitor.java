@@ -62,7 +62,7 @@ final class ElectionMonitor {
         if (leader != 0 && hasLasted() && works(leader)) {
             world.judges(Check.LEADER_ELECTED, excuse);
         } else {
-            service.obligations().pending(Obligation.LEADER, disturbances, excuse, 0, "there is no working leader");
+            service.pending(Obligation.LEADER, disturbances, excuse, 0, "there is no working leader");
         }
         if (leader != 0) {
             checkSlowLeader(leader);

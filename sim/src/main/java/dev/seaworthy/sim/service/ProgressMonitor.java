@@ -5,7 +5,6 @@ import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
-import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
@@ -69,8 +68,7 @@ final class ProgressMonitor {
     }
 
     private long lastTerm(int node) {
-        GhostState ghost = replicas.oracles().ghost();
-        return ghost.tree().term(ghost.logs().newest(node));
+        return replicas.oracles().ghost().lastEntry(node).term();
     }
 
     private void checkMember(int node, int leader) {
@@ -93,30 +91,28 @@ final class ProgressMonitor {
                                     && world.disturbances().healthyNanos((int) it.nodeId())
                                             >= world.now() - seen.electedNanos())
                     && world.disturbances().healthyNanos(leader) >= world.now() - seen.electedNanos();
-            service.obligations()
-                    .pending(
-                            Obligation.OUTCOME,
-                            List.of(node, world.outcomes().owesSince(node), service.disturbances(node)),
-                            wasFast && service.isStrict() ? null : "a commit may have been slow",
-                            0,
-                            Sentence.node(node),
-                            " has applied its whole log, but owes the outcome of ",
-                            world.outcomes().oldestPendingRequest(node));
+            service.pending(
+                    Obligation.OUTCOME,
+                    List.of(node, world.outcomes().owesSince(node), service.disturbances(node)),
+                    wasFast && service.isStrict() ? null : "a commit may have been slow",
+                    0,
+                    Sentence.node(node),
+                    " has applied its whole log, but owes the outcome of ",
+                    world.outcomes().oldestPendingRequest(node));
         }
     }
 
     private void awaitStep(Obligation obligation, int node, long position, long ownNanos) {
         long faults = world.disturbances().count(node) + world.disturbances().count(service.leader());
         long noiseNanos = world.scenario().network().hasNoNoise() ? 0 : TimeBound.BACKGROUND.nanos(world.scenario());
-        service.obligations()
-                .pending(
-                        obligation,
-                        List.of(node, position, seen.appliedIndex(node), seen.electedNanos(), faults),
-                        null,
-                        ownNanos + noiseNanos,
-                        Sentence.node(node),
-                        " does not get beyond ",
-                        Sentence.index(seen.appliedIndex(node)));
+        service.pending(
+                obligation,
+                List.of(node, position, seen.appliedIndex(node), seen.electedNanos(), faults),
+                null,
+                ownNanos + noiseNanos,
+                Sentence.node(node),
+                " does not get beyond ",
+                Sentence.index(seen.appliedIndex(node)));
     }
 
     private void checkService(int node, int leader) {
@@ -127,14 +123,13 @@ final class ProgressMonitor {
             world.judges(Check.MEMBER_CATCHES_UP, excuse);
         } else {
             boolean hasTinyChunks = world.scenario().limits().chunkBytesMax() < Limits.DEFAULT.chunkBytesMax();
-            service.obligations()
-                    .pending(
-                            Obligation.SERVICE,
-                            List.of(node, service.disturbances(node), hasTinyChunks ? seen.chunkNanos() : 0),
-                            excuse,
-                            0,
-                            Sentence.node(node),
-                            " does not begin to serve");
+            service.pending(
+                    Obligation.SERVICE,
+                    List.of(node, service.disturbances(node), hasTinyChunks ? seen.chunkNanos() : 0),
+                    excuse,
+                    0,
+                    Sentence.node(node),
+                    " does not begin to serve");
         }
     }
 
@@ -152,16 +147,15 @@ final class ProgressMonitor {
         if (replicas.firstIndex(node) > compactionIndexes[node]) {
             world.judges(Check.DISK_IS_BOUNDED, excuse);
         } else {
-            service.obligations()
-                    .pending(
-                            Obligation.COMPACTION,
-                            List.of(node, compactionIndexes[node]),
-                            excuse,
-                            Obligation.COMPACTION.bound.units()
-                                    * world.scenario().disk().snapshotMeanNanos(),
-                            Sentence.node(node),
-                            " serves, but does not compact its log beyond ",
-                            Sentence.index(compactionIndexes[node]));
+            service.pending(
+                    Obligation.COMPACTION,
+                    List.of(node, compactionIndexes[node]),
+                    excuse,
+                    Obligation.COMPACTION.bound.units()
+                            * world.scenario().disk().snapshotMeanNanos(),
+                    Sentence.node(node),
+                    " serves, but does not compact its log beyond ",
+                    Sentence.index(compactionIndexes[node]));
         }
     }
 }

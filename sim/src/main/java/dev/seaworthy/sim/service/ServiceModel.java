@@ -139,8 +139,9 @@ public final class ServiceModel {
         return monitor;
     }
 
-    public ObligationOracle obligations() {
-        return obligations;
+    /** See {@link ObligationOracle#pending}. */
+    public void pending(Obligation obligation, Object subject, String excuse, long ownNanos, Object... story) {
+        obligations.pending(obligation, subject, excuse, ownNanos, story);
     }
 
     OutageBudget budget() {

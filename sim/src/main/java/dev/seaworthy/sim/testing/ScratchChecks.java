@@ -51,8 +51,7 @@ final class ScratchChecks {
         int calls = settings.callsPerClient() == 0
                 ? CALLS_PER_CLIENT
                 : Math.min(CALLS_PER_CLIENT, settings.callsPerClient());
-        workload =
-                new WorkloadSpec(settings.clients() == 1 ? 1 : 2, calls, 1, 0, 0, 0, 1, 1, 1, null, null, null, null);
+        workload = new WorkloadSpec(settings.clients() == 1 ? 1 : 2, calls, 1, 0, 0, 0, 1, 1, 1);
     }
 
     /** See {@link SecondJvm#compare}. */

@@ -171,10 +171,8 @@ public final class ClientPort {
         if (reply instanceof GroupReply.Failed<?> failed
                 && failed.failure() == GroupReply.Failure.NO_GROUP
                 && !period.hadPlacement(call.groupId(), Optional::isEmpty)) {
-            world.report(
-                    ServedHosts.REPLY,
+            report(
                     "EXISTING_GROUP_MISSING",
-                    Sentence.node(node()),
                     " answers '",
                     failed.message(),
                     "', but the group has existed throughout the call");
@@ -257,25 +255,19 @@ public final class ClientPort {
     void requireCurrentHosts() {
         Status catalog = host().status(GroupCatalog.GROUP_ID).replica();
         if (catalog.role() != RoleName.LEADER || !catalog.configurationCommitted()) {
-            world.report(
-                    ServedHosts.REPLY,
-                    "HOSTS_NOT_CURRENT",
-                    Sentence.node(node()),
-                    " decides by hosts that may not be the current ones");
+            report("HOSTS_NOT_CURRENT", " decides by hosts that may not be the current ones");
         }
     }
 
     private void onAddress(long nodeId, String address) {
         if (!address.equals(JoinRequests.addressOf(nodeId))) {
-            world.report(
-                    ServedHosts.REPLY,
-                    "WRONG_ADDRESS",
-                    Sentence.node(node()),
-                    " expects node ",
-                    nodeId,
-                    " at ",
-                    address);
+            report("WRONG_ADDRESS", " expects node ", nodeId, " at ", address);
         }
+    }
+
+    /** Reports a wrong reply. The story continues after the name of this host. */
+    void report(String code, Object... story) {
+        world.report(ServedHosts.REPLY, code, Sentence.node(node()), Sentence.of(story));
     }
 
     private final class Observer implements RequestObserver {

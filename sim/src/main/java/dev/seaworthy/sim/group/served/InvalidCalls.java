@@ -11,7 +11,6 @@ import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.HostMembership.Applicant;
-import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
@@ -75,11 +74,7 @@ public final class InvalidCalls {
                     && (world.now() == arrivedNanos || cluster.excuse(CATALOG, port.node(), arrivedNanos) == null)
                     && reply instanceof GroupReply.Failed<Long> failed
                     && failed.failure() == GroupReply.Failure.NOT_LEADER) {
-                world.report(
-                        ServedHosts.REPLY,
-                        "INVALID_CALL_REDIRECTED",
-                        Sentence.node(port.node()),
-                        " redirects a transfer to no host");
+                port.report("INVALID_CALL_REDIRECTED", " redirects a transfer to no host");
             }
         }));
     }
@@ -91,56 +86,62 @@ public final class InvalidCalls {
 
     private List<HostCall<?>> ofCatalog(long groupId, long node) {
         return List.of(
-                this.<Placements>invalid(
-                        CATALOG,
-                        "an empty page",
-                        "a page has",
-                        (port, done) -> port.core().catalog().list(0, 0, done)),
-                this.<Placements>invalid(
-                        CATALOG,
-                        "an oversized page",
-                        "a page has",
-                        (port, done) -> port.core().catalog().list(0, CatalogCalls.PAGE_MAX + 1, done)),
-                this.<Void>invalid(
+                page("an empty page", 0),
+                page("an oversized page", CatalogCalls.PAGE_MAX + 1),
+                change(
                         CATALOG,
                         "a second catalog",
                         "at least 1",
-                        (port, done) -> port.core().catalog().create(CATALOG, List.of(node), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.create(CATALOG, List.of(node), done)),
+                change(
                         groupId,
                         "a move to no hosts",
                         "different hosts",
-                        (port, done) -> port.core().catalog().move(groupId, List.of(), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.move(groupId, List.of(), done)),
+                change(
                         groupId,
                         "two replicas on a host",
                         "different hosts",
-                        (port, done) -> port.core().catalog().move(groupId, List.of(node, node), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.move(groupId, List.of(node, node), done)),
+                change(
                         UNUSED,
                         "a group on no host",
                         "is not a host",
-                        (port, done) -> port.core().catalog().create(UNUSED, List.of((long) UNUSED), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.create(UNUSED, List.of((long) UNUSED), done)),
+                change(
                         UNUSED,
                         "the deletion of no group",
                         "does not exist",
-                        (port, done) -> port.core().catalog().delete(UNUSED, done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.delete(UNUSED, done)),
+                change(
                         CATALOG,
                         "the deletion of the catalog",
                         "at least 1",
-                        (port, done) -> port.core().catalog().delete(CATALOG, done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.delete(CATALOG, done)),
+                change(
                         groupId,
                         "the removal of no member",
                         "is not a member",
-                        (port, done) -> port.core().catalog().changeMembers(groupId, UNUSED, 0, done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.changeMembers(groupId, UNUSED, 0, done)),
+                change(
                         groupId,
                         "the addition of no host",
                         "is not a host",
-                        (port, done) -> port.core().catalog().changeMembers(groupId, 0, UNUSED, done)));
+                        (catalog, done) -> catalog.changeMembers(groupId, 0, UNUSED, done)));
+    }
+
+    private HostCall<Placements> page(String name, int limit) {
+        return invalid(
+                CATALOG,
+                name,
+                "a page has",
+                (port, done) -> port.core().catalog().list(0, limit, done));
+    }
+
+    private HostCall<Void> change(
+            long groupId, String name, String reason, BiConsumer<CatalogCalls, Consumer<GroupReply<Void>>> start) {
+        return invalid(
+                groupId, name, reason, (port, done) -> start.accept(port.core().catalog(), done));
     }
 
     private List<HostCall<?>> ofHosts() {
@@ -205,7 +206,7 @@ public final class InvalidCalls {
                 .hosts()
                 .onJoinRequest(new Applicant(address, diskId, certified))
                 .isPresent()) {
-            world.report(ServedHosts.REPLY, "STRANGER_ADMITTED", Sentence.node(port.node()), " admits a stranger");
+            port.report("STRANGER_ADMITTED", " admits a stranger");
         }
     }
 
@@ -235,12 +236,7 @@ public final class InvalidCalls {
             start.at(port, reply -> {
                 oracle.check(reply, groupId, Pattern.compile(reason).asPredicate());
                 if (reply instanceof GroupReply.Done) {
-                    world.report(
-                            ServedHosts.REPLY,
-                            "INVALID_CALL_SERVED",
-                            Sentence.node(port.node()),
-                            " serves the call for ",
-                            name);
+                    port.report("INVALID_CALL_SERVED", " serves the call for ", name);
                 }
                 done.accept(reply);
             });

@@ -2,7 +2,6 @@ package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.group.HostMembership.Applicant;
-import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.world.World;
@@ -68,10 +67,8 @@ public final class JoinRequests {
 
     private void onAdmission(ClientPort port, long nodeId) {
         if (nodeId != member.nodeId() || !network.catalog().whole().hadHosts(hosts -> hosts.contains(member))) {
-            world.report(
-                    ServedHosts.REPLY,
+            port.report(
                     "STRANGER_ADMITTED",
-                    Sentence.node(port.node()),
                     " admits ",
                     MemberName.in(member),
                     " as node ",

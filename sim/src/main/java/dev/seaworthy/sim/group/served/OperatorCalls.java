@@ -10,9 +10,7 @@ import dev.seaworthy.retry.RetryPolicy;
 import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
-import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
-import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +21,7 @@ import java.util.function.UnaryOperator;
  * The operator's calls that read, and those that change the hosts or a leader. Each is made by a client of its own, as
  * a command is. Each answer is checked when the host gives it.
  */
-public final class OperatorCalls {
+public record OperatorCalls(ClientNetwork network) {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
     private static final int DEADLINE_TIMEOUTS = 2;
 
@@ -32,53 +30,38 @@ public final class OperatorCalls {
         Optional<String> of(T value, CatalogHistory.Period period, int node);
     }
 
-    private final ClientNetwork network;
-    private final World world;
-
-    /** Creates the calls of one run. */
-    public OperatorCalls(ClientNetwork network) {
-        this.network = network;
-        world = network.world;
-    }
-
     /** Makes one of the calls that only read. The group may be the catalog, or may not exist. */
     public void inspect(long groupId, int via, DrawSequence draws) {
         switch (draws.below(7)) {
             case 0 -> read(CATALOG, via, listCall(draws.between(0, groupId), 1 + draws.below(4)));
-            case 1 -> placement(Math.max(1, groupId), via);
+            case 1 -> read(CATALOG, via, placementCall(Math.max(1, groupId)));
             case 2, 3 -> listHosts(via);
-            case 4 ->
-                read(
-                        CATALOG,
-                        via,
-                        new HostCall<HostHealth>(
-                                CATALOG,
-                                false,
-                                "the host's status",
-                                (port, done) -> port.core().replicas().hostStatus(done)));
-            case 5 ->
-                read(
-                        groupId,
-                        via,
-                        this.<GroupStatus>checked(
-                                groupId,
-                                "the status",
-                                (port, done) -> port.core().replicas().status(groupId, done),
-                                (status, period, node) -> unless(
-                                        status.state() != GroupStatus.State.UNKNOWN
-                                                && status.state() != GroupStatus.State.DELETED,
-                                        "STATUS_OF_MISSING_GROUP")));
-            default ->
-                read(
-                        groupId,
-                        via,
-                        this.<GroupStatus>checked(
-                                groupId,
-                                "the leader's status",
-                                (port, done) -> port.core().replicas().leaderStatus(groupId, done),
-                                (status, period, node) ->
-                                        unless(status.replica().leaderId() == node, "STATUS_OF_FOLLOWER")));
+            case 4 -> {
+                HostCall.Start<HostHealth> start =
+                        (port, done) -> port.core().replicas().hostStatus(done);
+                read(CATALOG, via, new HostCall<>(CATALOG, false, "the host's status", start));
+            }
+            case 5 -> read(groupId, via, statusCall(groupId));
+            default -> read(groupId, via, leaderStatusCall(groupId));
         }
+    }
+
+    private HostCall<GroupStatus> statusCall(long groupId) {
+        return checked(
+                groupId,
+                "the status",
+                (port, done) -> port.core().replicas().status(groupId, done),
+                (status, period, node) -> unless(
+                        status.state() != GroupStatus.State.UNKNOWN && status.state() != GroupStatus.State.DELETED,
+                        "STATUS_OF_MISSING_GROUP"));
+    }
+
+    private HostCall<GroupStatus> leaderStatusCall(long groupId) {
+        return checked(
+                groupId,
+                "the leader's status",
+                (port, done) -> port.core().replicas().leaderStatus(groupId, done),
+                (status, period, node) -> unless(status.replica().leaderId() == node, "STATUS_OF_FOLLOWER"));
     }
 
     /** Lists all groups and hosts. The listener gets nothing if the call fails. */
@@ -99,47 +82,33 @@ public final class OperatorCalls {
                 CATALOG,
                 "a list of groups",
                 (port, done) -> port.core().catalog().list(afterGroupId, limit, done),
-                (page, period, node) -> checkPage(
-                        page,
-                        period,
-                        all -> all.stream()
-                                .filter(it -> it.groupId() > afterGroupId)
-                                .limit(limit)
-                                .toList()));
+                isPageOf(it -> it.groupId() > afterGroupId, limit));
     }
 
-    private void placement(long groupId, int via) {
-        read(
-                CATALOG,
-                via,
-                this.<Placements>checked(
-                        groupId,
-                        "the placement",
-                        (port, done) -> port.core().catalog().placement(groupId, done),
-                        (page, period, node) -> checkPage(
-                                page,
-                                period,
-                                all -> all.stream()
-                                        .filter(it -> it.groupId() == groupId)
-                                        .toList())));
+    private HostCall<Placements> placementCall(long groupId) {
+        return checked(
+                groupId,
+                "the placement",
+                (port, done) -> port.core().catalog().placement(groupId, done),
+                isPageOf(it -> it.groupId() == groupId, Integer.MAX_VALUE));
     }
 
-    private static Optional<String> checkPage(
-            Placements page, CatalogHistory.Period period, UnaryOperator<List<GroupPlacement>> select) {
-        return unless(period.hadGroups(all -> select.apply(all).equals(page.groups())), "GROUPS_NOT_CURRENT")
+    private static Check<Placements> isPageOf(Predicate<GroupPlacement> wanted, int limit) {
+        UnaryOperator<List<GroupPlacement>> select =
+                all -> all.stream().filter(wanted).limit(limit).toList();
+        return (page, period, node) -> unless(
+                        period.hadGroups(all -> select.apply(all).equals(page.groups())), "GROUPS_NOT_CURRENT")
                 .or(() -> checkHosts(page.hosts(), period));
     }
 
     /** Lists the hosts. */
     public void listHosts(int via) {
+        HostCall.Start<Configuration> start =
+                (port, done) -> port.core().hosts().list(done);
         read(
                 CATALOG,
                 via,
-                this.<Configuration>checked(
-                        CATALOG,
-                        "a list of hosts",
-                        (port, done) -> port.core().hosts().list(done),
-                        (hosts, period, node) -> checkHosts(hosts, period)));
+                checked(CATALOG, "a list of hosts", start, (hosts, period, node) -> checkHosts(hosts, period)));
     }
 
     private static Optional<String> checkHosts(Configuration hosts, CatalogHistory.Period period) {
@@ -189,7 +158,7 @@ public final class OperatorCalls {
     }
 
     private void call(long loopId, int via, HostCall<?> call, RetryPolicy policy, Consumer<RequestOutcome> ended) {
-        long deadlineNanos = world.now() + DEADLINE_TIMEOUTS * world.timeoutNanos();
+        long deadlineNanos = network.world.now() + DEADLINE_TIMEOUTS * network.world.timeoutNanos();
         new SimGroupClient(network, via).call(loopId, call, policy, new SimGroupClient.Caller(deadlineNanos, ended));
     }
 
@@ -200,10 +169,8 @@ public final class OperatorCalls {
             start.at(port, reply -> {
                 if (reply instanceof GroupReply.Done<T> answer) {
                     check.of(answer.value(), period, port.node())
-                            .ifPresent(code -> world.report(
-                                    ServedHosts.REPLY,
+                            .ifPresent(code -> port.report(
                                     code,
-                                    Sentence.node(port.node()),
                                     " answers the call for ",
                                     name,
                                     " with ",

@@ -46,7 +46,7 @@ public final class ProtocolConformanceOracles {
 
     private final boolean judgesEvidence;
 
-    private boolean halted;
+    private boolean disabled;
 
     /**
      * When the oldest write was submitted whose sync the next turn reports; {@link Long#MAX_VALUE} if there is none.
@@ -122,6 +122,11 @@ public final class ProtocolConformanceOracles {
         syncedSinceNanos = Math.min(syncedSinceNanos, submittedNanos);
     }
 
+    /** Stops judging this process, as a halt does. */
+    public void disable() {
+        disabled = true;
+    }
+
     /** The heartbeats of a host of many groups stand in for those of its replicas, up to these times. */
     public void onHostContact(ToLongFunction<Member> contactNanos) {
         if (flow != null) {
@@ -162,7 +167,7 @@ public final class ProtocolConformanceOracles {
 
     /** The replica's core has emitted an effect. */
     public void onEffect(Effect effect) {
-        halted |= effect instanceof Effect.Halt;
+        disabled |= effect instanceof Effect.Halt;
         if (isOver()) {
             return;
         }
@@ -219,6 +224,6 @@ public final class ProtocolConformanceOracles {
     }
 
     private boolean isOver() {
-        return halted || process.ghost.reported();
+        return disabled || process.ghost.reported();
     }
 }

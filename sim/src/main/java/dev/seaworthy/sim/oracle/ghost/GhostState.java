@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.oracle.ghost;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.sim.event.Violated;
@@ -76,6 +77,11 @@ public final class GhostState implements ViolationSink {
     /** The configuration in force according to the node's in-memory log. */
     public QuorumConfiguration electorate(int node) {
         return tree.electorate(logs.newest(node));
+    }
+
+    /** The last entry in the log of a node. */
+    public EntryId lastEntry(int node) {
+        return new EntryId(tree.term(logs.newest(node)), tree.index(logs.newest(node)));
     }
 
     /** Whether the node's disk holds this entry, or a snapshot that covers it. */

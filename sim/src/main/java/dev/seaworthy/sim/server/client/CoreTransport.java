@@ -105,43 +105,30 @@ final class CoreTransport {
         if (call instanceof StoreCall.Watch watch) {
             new WatchExchange(send, operation).open((Watch) watch.keys(), watch.startRevision());
         } else if (call instanceof StoreCall.Unary unary) {
-            unary(
-                    send,
-                    operation,
-                    (Request<?>) unary.request(),
-                    done -> new StoreReply.Response(storeClusterId(), done));
+            unary(send, (Request<?>) unary.request(), done -> new StoreReply.Response(storeClusterId(), done));
         } else if (call instanceof StoreCall.Acquire it) {
             LockRequest.Acquire acquire = new LockRequest.Acquire((byte[]) it.name(), it.leaseId(), new byte[0]);
-            unary(send, operation, acquire, done -> new StoreReply.Response(storeClusterId(), done));
+            unary(send, acquire, done -> new StoreReply.Response(storeClusterId(), done));
         } else if (call instanceof StoreCall.Grant it) {
             LeaseRequest.Grant grant = new LeaseRequest.Grant(0, it.ttlSeconds());
-            unary(
-                    send,
-                    operation,
-                    grant,
-                    done -> lease(done.value().id(), done.value().ttlSeconds()));
+            unary(send, grant, done -> lease(done.value().id(), done.value().ttlSeconds()));
         } else if (call instanceof StoreCall.Renew it) {
             LeaseRequest.Renew renew = new LeaseRequest.Renew(List.of(it.leaseId()));
-            unary(
-                    send,
-                    operation,
-                    renew,
-                    done -> lease(it.leaseId(), done.value().get(0)));
+            unary(send, renew, done -> lease(it.leaseId(), done.value().get(0)));
         } else if (call instanceof StoreCall.Revoke it) {
-            unary(send, operation, new LeaseRequest.Revoke(it.leaseId()), done -> lease(it.leaseId(), 0));
+            unary(send, new LeaseRequest.Revoke(it.leaseId()), done -> lease(it.leaseId(), 0));
         } else if (call instanceof StoreCall.AwaitEvents it) {
             unary(
                     send,
-                    operation,
                     new ApplicationRequest.AwaitEvents(it.topic(), it.from(), it.waitNanos()),
                     done -> new StoreReply.EventPage(
                             storeClusterId(), done.value().next(), done.value()));
         } else if (call instanceof MemberCall.Query it) {
             long minIndex = it.stale() && operation.number % 2 == 0 ? world.committedIndex() : 0;
             ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale(), minIndex);
-            unary(send, operation, query, done -> new MemberReply.Answered(done.value()));
+            unary(send, query, done -> new MemberReply.Answered(done.value()));
         } else {
-            unary(send, operation, SessionWire.request(call), done -> sessionReply(call, done.value()));
+            unary(send, SessionWire.request(call), done -> sessionReply(call, done.value()));
         }
     }
 
@@ -185,8 +172,8 @@ final class CoreTransport {
                 () -> channel.send(operation, node, close, operation.timeoutNanos(), false, ignored));
     }
 
-    private <R> void unary(
-            Send send, Operation operation, Request<R> request, Function<Outcome.Done<R>, MemberReply> answer) {
+    private <R> void unary(Send send, Request<R> request, Function<Outcome.Done<R>, MemberReply> answer) {
+        Operation operation = operations.get(send.request());
         Exchange<R> exchange = new Exchange<>(send, operation, answer);
         boolean requiresLeader =
                 request instanceof LockRequest.Acquire || request instanceof ApplicationRequest.AwaitEvents;

@@ -49,11 +49,6 @@ final class EtcdKeepAlive {
                 client.channel().renewsToken(outcome.cause());
                 closeStream();
             }
-
-            @Override
-            public void onConnectionLost(boolean sent) {
-                closeStream();
-            }
         };
         stream = client.channel()
                 .send(operation, client.nextNode(), OpenStream.KEEP_ALIVE, Call.NO_TIMEOUT, requiresLeader, listener);
@@ -127,11 +122,6 @@ final class EtcdKeepAlive {
             } else {
                 deadlineNanos = operation.world.now() + done.value() * SECOND_NANOS;
             }
-        }
-
-        @Override
-        public void onConnectionLost(boolean sent) {
-            closeStream();
         }
 
         void onLockOutcome(Outcome<LockRequest.QueueEntry> outcome) {

@@ -12,7 +12,6 @@ import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.server.Environment;
-import dev.seaworthy.sim.server.ResponseListener;
 import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.server.oracle.EventOracle;
 import java.util.ArrayDeque;
@@ -67,14 +66,7 @@ final class ForbiddenRequests {
                                 EventOracle.topic(0), ApplicationRequest.AwaitEvents.FROM_NOW, 0));
             }
         }
-        session.channel()
-                .send(
-                        session.operation(),
-                        any,
-                        new LockRequest.Acquire(LockWorkload.ELECTION, 0, new byte[0]),
-                        Call.NO_TIMEOUT,
-                        false,
-                        ResponseListener.ignoring())
+        sendWithoutTimeout(any, new LockRequest.Acquire(LockWorkload.ELECTION, 0, new byte[0]))
                 .cancel();
         // Any client can claim to be a member that relays.
         session.channel().sendAsRelay(session.operation(), any, new LeaseRequest.Renew(List.of()));
@@ -90,9 +82,12 @@ final class ForbiddenRequests {
     /** A member that is cut off must end such a wait by itself. */
     private void awaitAt(int node, Request<?> request) {
         Operation operation = session.operation();
-        Channel.Attempt attempt =
-                session.channel().send(operation, node, request, Call.NO_TIMEOUT, false, ResponseListener.ignoring());
+        Channel.Attempt attempt = sendWithoutTimeout(node, request);
         operation.after(world.spec().limits().calls().timeoutNanos() + operation.units(3), attempt::cancel);
+    }
+
+    private Channel.Attempt sendWithoutTimeout(int node, Request<?> request) {
+        return session.channel().send(session.operation(), node, request, Call.NO_TIMEOUT, false, outcome -> {});
     }
 
     private void sendNext(int leader) {

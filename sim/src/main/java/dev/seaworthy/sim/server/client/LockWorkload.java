@@ -146,7 +146,7 @@ final class LockWorkload implements ClientLibrary.SessionListener {
         int node = 1 + operation.draws.below(operation.world.scenario().nodes());
         observer.stream = channel.send(
                 operation, node, OpenStream.OBSERVE, Call.NO_TIMEOUT, operation.draws.percent(50), observer);
-        operation.after(operation.draws.between(1, operation.units(6)), () -> observer.onConnectionLost(true));
+        operation.after(operation.draws.between(1, operation.units(6)), observer::close);
     }
 
     private static final class Observer implements ResponseListener<Void> {
@@ -167,18 +167,10 @@ final class LockWorkload implements ClientLibrary.SessionListener {
 
         private void await(long seenRevision) {
             LockRequest.AwaitLeader request = new LockRequest.AwaitLeader(name, seenRevision);
-            waiting = stream.call().sendOnStream(operation.nextAttempt(), request, new ResponseListener<>() {
-                @Override
-                public void onOutcome(Outcome<KeyValue> outcome) {
-                    if (outcome instanceof Outcome.Done<KeyValue> done) {
-                        await(done.value().modRevision());
-                    } else {
-                        close();
-                    }
-                }
-
-                @Override
-                public void onConnectionLost(boolean sent) {
+            waiting = stream.call().sendOnStream(operation.nextAttempt(), request, outcome -> {
+                if (outcome instanceof Outcome.Done<KeyValue> done) {
+                    await(done.value().modRevision());
+                } else {
                     close();
                 }
             });
@@ -186,11 +178,6 @@ final class LockWorkload implements ClientLibrary.SessionListener {
 
         @Override
         public void onOutcome(Outcome<Void> outcome) {
-            close();
-        }
-
-        @Override
-        public void onConnectionLost(boolean sent) {
             close();
         }
 

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server.client;
 
-import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
@@ -33,11 +32,6 @@ record OperatorSession(Operation operation, Channel channel) {
                     ended = true;
                     done.accept(outcome);
                 }
-            }
-
-            @Override
-            public void onConnectionLost(boolean sent) {
-                onOutcome(new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN));
             }
         };
         Channel.Attempt attempt =

@@ -124,13 +124,13 @@ final class ServedClient {
 
     private void begin(Operation operation) {
         boolean reads = operation.draws.chance(workload.getPpm());
-        if (world.isActive(FaultKind.IDLE) || !reads && world.isActive(FaultKind.READ_ONLY)) {
+        if (world.faults().isActive(FaultKind.IDLE) || !reads && world.faults().isActive(FaultKind.READ_ONLY)) {
             world.emit(() -> new ClientEvent.OperationLeftOut(number, operation.number));
             return;
         }
         begun.add(operation);
         lastBegunNanos = world.now();
-        if (world.isActive(FaultKind.READ_ONLY) || !beginSpecial(operation)) {
+        if (world.faults().isActive(FaultKind.READ_ONLY) || !beginSpecial(operation)) {
             if (reads) {
                 KeyWorkload.read(operation, libraries.draw(operation, 50));
             } else {

@@ -10,6 +10,8 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.CallFormatter;
 import java.util.function.Consumer;
@@ -34,14 +36,15 @@ final class SpaceRecovery {
 
     void awaitAlarm() {
         session.call(1, new MaintenanceRequest.Alarm(false), outcome -> {
+            boolean lacksSpace = world.faults().suffers(1, FaultKind.LOW_SPACE::equals);
             if (outcome instanceof Outcome.Done<MaintenanceRequest.Alarms> done
                     && done.value().noSpace()) {
                 stepNanos = world.now();
                 delete();
-            } else if (world.lacksSpace(1) && excuse() == null && isOverdue()) {
+            } else if (lacksSpace && excuse() == null && isOverdue()) {
                 world.report("Operator", "NO_ALARM", "the disk of n1 is full, but it raises no alarm");
             } else {
-                stepNanos = world.lacksSpace(1) ? stepNanos : world.now();
+                stepNanos = lacksSpace ? stepNanos : world.now();
                 session.later(this::awaitAlarm);
             }
         });
@@ -66,7 +69,7 @@ final class SpaceRecovery {
     private void snapshot(int node, long index) {
         if (node > runningVoters()) {
             session.operation().end("space is freed");
-            world.onSpaceFreed();
+            world.faults().endAll(FaultKind.LOW_SPACE::equals);
             return;
         }
         repeat(
@@ -115,7 +118,7 @@ final class SpaceRecovery {
     }
 
     private String excuse() {
-        if (!world.lacksOnlySpace()
+        if (!world.scenario().faults().stream().allMatch(this::isExpected)
                 || world.spec().memberPpm() > 0
                 || !IntStream.rangeClosed(1, world.scenario().voters()).allMatch(world::isMember)) {
             return "there are other faults or changes";
@@ -124,5 +127,14 @@ final class SpaceRecovery {
         return world.spec().hasAmpleCapacity() && world.scenario().disk().mergeBytesMax() != null
                 ? null
                 : "a queue or a budget may be exhausted";
+    }
+
+    /** Whether a fault is a lack of space, or the lasting loss of the last voter. */
+    private boolean isExpected(Fault fault) {
+        return fault.kind() == FaultKind.LOW_SPACE
+                || fault.kind() == FaultKind.CRASH
+                        && fault.node() == world.scenario().voters()
+                        && fault.node() > 2
+                        && fault.forNanos() >= world.scenario().healNanos();
     }
 }

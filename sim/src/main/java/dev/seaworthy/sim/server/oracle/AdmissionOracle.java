@@ -84,10 +84,10 @@ final class AdmissionOracle {
         if (call.request() instanceof KvRequest.Read
                 && call.rejection() == Cause.TOO_MANY_REQUESTS
                 && cluster.now() - call.arrivedNanos > cluster.scenario().progressUnitNanos()
-                && call.excuse(cluster) == null) {
+                && call.excuse() == null) {
             ServerUsage usage = cluster.usage(node);
             if (usage.responseBytes() == 0 && usage.jobs() == 0) {
-                call.report(cluster, ADMISSION, "NOT_WOKEN", "has waited in vain at a member that is idle");
+                call.report(ADMISSION, "NOT_WOKEN", "has waited in vain at a member that is idle");
             }
         }
     }
@@ -113,7 +113,6 @@ final class AdmissionOracle {
         if (others.getCount() < limits.waitingMax()
                 && (others.getCount() == 0 || others.getSum() + call.call.bytes() <= limits.waitingBytesMax())) {
             call.report(
-                    cluster,
                     ADMISSION,
                     "NOT_OVERLOADED",
                     "was rejected for overload by a starting member with only " + others.getCount() + " other calls");

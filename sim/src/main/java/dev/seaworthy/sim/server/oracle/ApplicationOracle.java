@@ -71,11 +71,10 @@ final class ApplicationOracle {
             long most = Math.max(counts.size(), cluster.countInDatabases());
             if (count < least || count > most) {
                 String range = ", not " + least + " to " + most;
-                call.report(cluster, HistoryRecorder.LINEARIZABILITY, "STALE_READ", "counted ", count, range);
+                call.report(HistoryRecorder.LINEARIZABILITY, "STALE_READ", "counted ", count, range);
             } else if (count
                     > countAt.floorEntry(cluster.appliedIndex(call.node)).getValue()) {
                 call.report(
-                        cluster,
                         AuthorizationOracle.AUTHORIZATION,
                         "AHEAD_OF_ROLES",
                         "was answered from a later state than the one whose roles have permitted it");
@@ -88,7 +87,7 @@ final class ApplicationOracle {
             if (reply != null
                     && reply.isAnswered()
                     && !Objects.equals(count, ByteBuffer.wrap(reply.result()).getLong())) {
-                call.report(cluster, Specification.AS_SPECIFIED, "WRONG_ANSWER", "did not get the count ", count);
+                call.report(Specification.AS_SPECIFIED, "WRONG_ANSWER", "did not get the count ", count);
             }
         }
     }

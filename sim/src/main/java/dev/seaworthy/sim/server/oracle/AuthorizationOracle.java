@@ -25,23 +25,13 @@ import java.util.List;
  * Checks the access rules of SECURITY.md in both directions: a call that succeeds had the privileges that it needs, and
  * a call that has them is not rejected. Permissions for keys are judged with the calls that read and write them.
  */
-final class AuthorizationOracle {
+record AuthorizationOracle(ViolationSink sink, CommittedLog log, LoginRegistry logins) {
     static final String AUTHORIZATION = "Authorization";
-
-    private final ViolationSink sink;
-    private final CommittedLog log;
-    private final LoginRegistry logins;
 
     private enum Privilege {
         NONE,
         USER,
         ROOT
-    }
-
-    AuthorizationOracle(ViolationSink sink, CommittedLog log, LoginRegistry logins) {
-        this.sink = sink;
-        this.log = log;
-        this.logins = logins;
     }
 
     static boolean isAboutAccess(Cause cause) {
@@ -58,7 +48,7 @@ final class AuthorizationOracle {
         if (caller.invalidToken()
                 ? logins.areValid(call)
                 : !logins.identities(call).contains(caller.user())) {
-            call.report(sink, AUTHORIZATION, "WRONG_IDENTITY", "was admitted as ", caller.user());
+            call.report(AUTHORIZATION, "WRONG_IDENTITY", "was admitted as ", caller.user());
         }
     }
 
@@ -67,27 +57,20 @@ final class AuthorizationOracle {
             checkLogin(call, login);
         } else if (call.done() != null) {
             if (log.since(call.authenticatedIndex).stream().noneMatch(state -> permits(state, call))) {
-                call.report(sink, AUTHORIZATION, "NOT_PERMITTED", "succeeded for ", who(call));
+                call.report(AUTHORIZATION, "NOT_PERMITTED", "succeeded for ", who(call));
             }
             if (logins.hasExpired(call)) {
-                call.report(sink, AUTHORIZATION, "EXPIRED_TOKEN_ACCEPTED", "succeeded for ", who(call));
+                call.report(AUTHORIZATION, "EXPIRED_TOKEN_ACCEPTED", "succeeded for ", who(call));
             }
             if (needsCurrentPrivilege(call.request()) && !mayUseOwnState(call) && !wasPermittedAfterArrival(call)) {
-                call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
+                call.report(AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
             }
             if (log.at(call.authenticatedIndex).store().auth().enabled() && privilege(call) != Privilege.NONE) {
                 sink.judges(Check.ACCESS_GRANTED_RIGHTLY, null, call.form());
                 logins.used(call);
             }
         } else if (isAboutAccess(call.rejection()) && !isJustified(call)) {
-            call.report(
-                    sink,
-                    AUTHORIZATION,
-                    "WRONGLY_REJECTED",
-                    "was rejected with ",
-                    call.rejection(),
-                    " for ",
-                    who(call));
+            call.report(AUTHORIZATION, "WRONGLY_REJECTED", "was rejected with ", call.rejection(), " for ", who(call));
         }
     }
 
@@ -126,15 +109,15 @@ final class AuthorizationOracle {
                 .toList();
         if (call.done() != null) {
             if (matching.isEmpty()) {
-                call.report(sink, AUTHORIZATION, "WRONG_PASSWORD_ACCEPTED", "got a token without the password");
+                call.report(AUTHORIZATION, "WRONG_PASSWORD_ACCEPTED", "got a token without the password");
             } else if (logins.lastsTooLong(call, (Credentials.Token) call.done().value())) {
-                call.report(sink, AUTHORIZATION, "TOKEN_LASTS_TOO_LONG", "got a token that outlasts its lifetime");
+                call.report(AUTHORIZATION, "TOKEN_LASTS_TOO_LONG", "got a token that outlasts its lifetime");
             }
             logins.issued(call, login.user(), (Credentials.Token) call.done().value(), matching);
         } else if (call.rejection() == Cause.AUTHENTICATION_FAILED && matching.size() == states.size()
                 || call.rejection() == Cause.AUTHENTICATION_DISABLED
                         && states.stream().allMatch(AuthState::enabled)) {
-            call.report(sink, AUTHORIZATION, "LOGIN_REJECTED", "was wrongly rejected with ", call.rejection());
+            call.report(AUTHORIZATION, "LOGIN_REJECTED", "was wrongly rejected with ", call.rejection());
         }
     }
 

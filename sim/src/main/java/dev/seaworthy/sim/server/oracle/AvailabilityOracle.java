@@ -68,7 +68,6 @@ final class AvailabilityOracle {
         }
         if (mustSucceed && (TRANSIENT.contains(cause) || tookNanos > boundNanos(call) && !call.waitsForOthers())) {
             call.report(
-                    cluster,
                     Obligation.AVAILABILITY,
                     TRANSIENT.contains(cause) ? cause.name() : "TOO_SLOW",
                     "has ended after " + tookNanos / 1_000_000 + " ms, although a majority is healthy: ",
@@ -80,21 +79,17 @@ final class AvailabilityOracle {
         if (call.request() instanceof KvRequest.Write
                 && call.rejection() == Cause.NO_LEADER
                 && call.arrivedNanos < retryNanos
-                && call.excuse(cluster) != null
+                && call.excuse() != null
                 && call.relayHeldUntilNanos < retryNanos
                 && cluster.service().excuse(call.node, retryNanos) == null
                 && !mayBeFirstUse(call)) {
-            call.report(
-                    cluster,
-                    Obligation.AVAILABILITY,
-                    "NOT_RESUMED",
-                    "has waited for a leader that its member has long had");
+            call.report(Obligation.AVAILABILITY, "NOT_RESUMED", "has waited for a leader that its member has long had");
         }
     }
 
     private String excuse(CallRecord<?> call) {
         ServerLimits.Forwarding forwarding = cluster.spec().limits().forwarding();
-        String ofCluster = call.excuse(cluster);
+        String ofCluster = call.excuse();
 
         if (ofCluster != null) {
             return ofCluster;
@@ -112,12 +107,11 @@ final class AvailabilityOracle {
         } else if (call.metLimit
                 || !(call.request() instanceof KvRequest.Read) && cluster.logFullNanos() >= call.arrivedNanos) {
             return "a queue or a budget is exhausted";
-        } else if (call.timeoutNanos(cluster) / 100 * CallRecord.TIMED_OUT_PERCENT < boundNanos(call)
-                && call.timeoutNanos(cluster)
-                        < TimeBound.DETECTION.nanos(cluster.scenario()) + capabilityWaitNanos(call)) {
+        } else if (call.timeoutNanos() / 100 * CallRecord.TIMED_OUT_PERCENT < boundNanos(call)
+                && call.timeoutNanos() < TimeBound.DETECTION.nanos(cluster.scenario()) + capabilityWaitNanos(call)) {
             return "its timeout is below the bound";
         }
-        return call.waitsForOthers() && call.hasTimedOut(cluster) ? "it waits for other clients" : null;
+        return call.waitsForOthers() && call.hasTimedOut() ? "it waits for other clients" : null;
     }
 
     private long boundNanos(CallRecord<?> call) {
@@ -161,7 +155,6 @@ final class AvailabilityOracle {
             if (slowCalls.merge(call.form() + call.atLeader, change, (sum, next) -> Math.max(0, sum + next))
                     > SLOW_CALLS_MAX) {
                 call.report(
-                        cluster,
                         Obligation.AVAILABILITY,
                         "HIGH_LATENCY",
                         "has taken " + tookNanos / 1_000 + " us, like most such calls, although a commit needs about "

@@ -23,18 +23,10 @@ import java.util.Objects;
  * Checks what the commands for backups make of a run's final state: {@code snapshot status}, {@code restore} with and
  * without a revision bump, and the conversion from a history of changes, as etcd keeps it. Stateless.
  */
-final class BackupOracle {
+record BackupOracle(ViolationSink sink, CommittedLog log) {
     static final String BACKUP = "Backup";
 
     private static final int REVISION_BUMP = 1_000;
-
-    private final ViolationSink sink;
-    private final CommittedLog log;
-
-    BackupOracle(ViolationSink sink, CommittedLog log) {
-        this.sink = sink;
-        this.log = log;
-    }
 
     /** @param state has applied the whole log */
     void check(CompositeStateMachine state) {

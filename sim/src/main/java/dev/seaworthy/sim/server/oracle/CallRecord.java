@@ -13,7 +13,6 @@ import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 
 /**
  * The ghost state of one call at one member. Times are virtual nanoseconds.
@@ -34,6 +33,8 @@ public final class CallRecord<R> {
      * @param attempt the number of the call among those of the operation, from 1
      */
     public record Origin(int client, long operation, int attempt) {}
+
+    private final ClusterFacts cluster;
 
     final Origin origin;
     final int node;
@@ -112,6 +113,7 @@ public final class CallRecord<R> {
      * @param stream the stream on which it arrives; null for none
      */
     public CallRecord(ClusterFacts cluster, Origin origin, int node, Call<R> call, CallRecord<?> stream) {
+        this.cluster = cluster;
         this.origin = origin;
         this.node = node;
         this.call = call;
@@ -121,22 +123,22 @@ public final class CallRecord<R> {
         appliedIndex = cluster.appliedIndex(node);
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
         leader = cluster.leaderKnownTo(node);
-        term = cluster.termKnownTo(node);
+        term = cluster.replica(node).core().term();
         atLeader = leader == node;
         atServingMember = cluster.service().servingSinceNanos(node)
                 < arrivedNanos - cluster.scenario().progressUnitNanos();
         isBehindBacklog = !cluster.service().isStrict()
-                && Math.max(committedIndex, cluster.lastIndex(node))
+                && Math.max(committedIndex, cluster.service().monitor().lastIndex(node))
                                 - cluster.service().monitor().appliedIndex(node)
                         > LAG_MAX;
         atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= LAG_MAX;
     }
 
     /** The client has closed the call. */
-    public void cancel(ClusterFacts cluster) {
+    public void cancel() {
         cancelled = true;
         cancelledNanos = cluster.now();
-        cancelledTerm = cluster.termKnownTo(node);
+        cancelledTerm = cluster.replica(node).core().term();
         cancelledIndex = cluster.committedIndex();
     }
 
@@ -174,26 +176,30 @@ public final class CallRecord<R> {
     }
 
     /** The shorter of its client's timeout and its member's. */
-    long timeoutNanos(ClusterFacts cluster) {
+    long timeoutNanos() {
         return Math.min(call.timeoutNanos(), cluster.spec().limits().calls().timeoutNanos());
+    }
+
+    /** The most that the clock of its member can have advanced since a virtual time. */
+    long localNanosSince(long nanos) {
+        return cluster.machine(node).clock().advanceMax(cluster.now() - nanos);
     }
 
     /**
      * Whether that time may be over by the member's clock. A member answers a little early, so that the answer arrives.
      */
-    boolean hasTimedOut(ClusterFacts cluster) {
-        return cluster.localNanosMax(node, cluster.now() - arrivedNanos)
-                >= timeoutNanos(cluster) / 100 * TIMED_OUT_PERCENT;
+    boolean hasTimedOut() {
+        return localNanosSince(arrivedNanos) >= timeoutNanos() / 100 * TIMED_OUT_PERCENT;
     }
 
     /** Why its member need not have served it; null if it had to. */
-    String excuse(ClusterFacts cluster) {
+    String excuse() {
         String excuse = cluster.service().excuse(node, arrivedNanos);
         return excuse == null && isBehindBacklog ? "the load exceeds tiny limits" : excuse;
     }
 
     /** Whether a member has had to serve for as long as this call has lasted. */
-    boolean isServingThroughout(Member member, ClusterFacts cluster) {
+    boolean isServingThroughout(Member member) {
         int id = (int) member.nodeId();
         return id <= cluster.scenario().nodes()
                 && cluster.member(id).equals(member)
@@ -201,8 +207,8 @@ public final class CallRecord<R> {
     }
 
     /** Reports a violation by this call. {@code what} continues a sentence whose subject is the call. */
-    void report(ViolationSink sink, String property, String code, Object... what) {
-        sink.report(property, code, describe(), " at ", node(node), " ", Sentence.of(what));
+    void report(String property, String code, Object... what) {
+        cluster.report(property, code, describe(), " at ", node(node), " ", Sentence.of(what));
     }
 
     public String describe() {

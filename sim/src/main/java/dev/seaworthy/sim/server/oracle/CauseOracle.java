@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Checks that invalid calls fail, and that the cause of a failure is true and is one from which etcd's clients recover.
  * Stateless.
  */
-final class CauseOracle {
+record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members, EventOracle events) {
     static final String FAILURE_CAUSE = "FailureCause";
 
     /** bcrypt ignores further bytes. */
@@ -39,18 +39,6 @@ final class CauseOracle {
     /** What a command has beyond the request, such as its user. */
     private static final int COMMAND_OVERHEAD_BYTES = 32;
 
-    private final ClusterFacts cluster;
-    private final CommittedLog log;
-    private final MemberOracle members;
-    private final EventOracle events;
-
-    CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members, EventOracle events) {
-        this.cluster = cluster;
-        this.log = log;
-        this.members = members;
-        this.events = events;
-    }
-
     static boolean isWatch(CallRecord<?> call) {
         return call.request() == OpenStream.WATCH || call.request() == OpenStream.WATCH_REPORTING_TOKEN;
     }
@@ -58,16 +46,15 @@ final class CauseOracle {
     void ended(CallRecord<?> call) {
         Cause cause = call.outcome.cause();
         if (cause != null && isFatalToClients(call, cause)) {
-            call.report(
-                    cluster, FAILURE_CAUSE, "FATAL_TO_CLIENTS", "failed with ", cause, ", which clients never retry");
+            call.report(FAILURE_CAUSE, "FATAL_TO_CLIENTS", "failed with ", cause, ", which clients never retry");
         } else if (call.outcome instanceof Outcome.Rejected<?> rejected && !isJustified(call, rejected)) {
-            call.report(cluster, FAILURE_CAUSE, "UNJUSTIFIED", "was rejected with ", cause, " without reason");
+            call.report(FAILURE_CAUSE, "UNJUSTIFIED", "was rejected with ", cause, " without reason");
         } else if (cause == null && invalidity(call.request()) != null) {
-            call.report(cluster, FAILURE_CAUSE, "NOT_ENFORCED", "succeeded in spite of ", invalidity(call.request()));
+            call.report(FAILURE_CAUSE, "NOT_ENFORCED", "succeeded in spite of ", invalidity(call.request()));
         } else if (cause == null && isForbidden(call)) {
-            call.report(cluster, FAILURE_CAUSE, "NOT_ENFORCED", "succeeded, although no state has allowed it");
+            call.report(FAILURE_CAUSE, "NOT_ENFORCED", "succeeded, although no state has allowed it");
         } else if (call.rejection() == null && isTransferToNoVoter(call)) {
-            call.report(cluster, FAILURE_CAUSE, "NOT_ENFORCED", "names no voter, but was not rejected");
+            call.report(FAILURE_CAUSE, "NOT_ENFORCED", "names no voter, but was not rejected");
         }
     }
 
@@ -84,7 +71,7 @@ final class CauseOracle {
     private boolean isTransferToNoVoter(CallRecord<?> call) {
         return call.request() instanceof MaintenanceRequest.MoveLeader move
                 && (move.nodeId() == 0
-                        || call.excuse(cluster) == null
+                        || call.excuse() == null
                                 && !call.cancelled
                                 && !MemberOracle.has(cluster.configuration().voters(), move.nodeId()));
     }
@@ -94,7 +81,7 @@ final class CauseOracle {
         if (call.request() instanceof KvRequest
                 && call.rejection() == Cause.TIMED_OUT
                 && call.call.timeoutNanos() > 0) {
-            call.report(cluster, FAILURE_CAUSE, "EARLY_TIMEOUT", "was rejected with a timeout without having waited");
+            call.report(FAILURE_CAUSE, "EARLY_TIMEOUT", "was rejected with a timeout without having waited");
         }
     }
 
@@ -140,7 +127,7 @@ final class CauseOracle {
             case CANCELLED -> call.cancelled;
             case STOPPED -> cluster.isStopping(call.node);
             case TOO_MANY_REQUESTS ->
-                call.metLimit || cluster.logFullNanos() >= call.arrivedNanos || call.hasTimedOut(cluster);
+                call.metLimit || cluster.logFullNanos() >= call.arrivedNanos || call.hasTimedOut();
             // WriteOracle has a stricter rule for members that must serve.
             case NO_SPACE ->
                 cluster.diskFullNanos() >= 0
@@ -237,10 +224,9 @@ final class CauseOracle {
 
     /** @param nodeId 0 for any member */
     private boolean isBroken(long nodeId, CallRecord<?> call) {
-        return call.excuse(cluster) != null
+        return call.excuse() != null
                 || cluster.configuration().members().stream()
-                        .anyMatch(
-                                it -> (nodeId == 0 || it.nodeId() == nodeId) && !call.isServingThroughout(it, cluster));
+                        .anyMatch(it -> (nodeId == 0 || it.nodeId() == nodeId) && !call.isServingThroughout(it));
     }
 
     private boolean isRefusedByStore(CallRecord<?> call, Cause cause) {

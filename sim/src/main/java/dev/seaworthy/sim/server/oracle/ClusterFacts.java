@@ -2,11 +2,16 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.service.ServiceModel;
+import dev.seaworthy.sim.world.FaultInjector;
+import dev.seaworthy.sim.world.Machine;
 
 /** What the oracles of calls know about the cluster from the engine's ghost state. Times are virtual nanoseconds. */
 public interface ClusterFacts extends ViolationSink {
@@ -16,6 +21,16 @@ public interface ClusterFacts extends ViolationSink {
     ServerSpec spec();
 
     long now();
+
+    Machine machine(int node);
+
+    FaultInjector faults();
+
+    /** The replica of a running node. Whether it is rightly stalled is judged by {@code StallOracle}. */
+    Replica replica(int node);
+
+    /** The committed entry at an index. */
+    LogEntry committedEntry(long index);
 
     /** The highest index that any replica has committed. */
     long committedIndex();
@@ -31,9 +46,6 @@ public interface ClusterFacts extends ViolationSink {
 
     /** The leader as far as a running node knows; 0 if it knows none. */
     long leaderKnownTo(int node);
-
-    /** Whether its replica is stalled, which {@code StallOracle} judges. */
-    boolean isStalled(int node);
 
     /** Whether a node runs, leads in this term, and is not stopping. */
     boolean leads(int node, long term);
@@ -59,29 +71,16 @@ public interface ClusterFacts extends ViolationSink {
     /** When a log last had so many pending writes that it has refused more; negative if none ever had. */
     long logFullNanos();
 
-    /** The end of the log of a running member. */
-    long lastIndex(int node);
-
     /** Whether a running node shuts down or has halted. */
     boolean isStopping(int node);
 
     /** When a disk was last short of space; negative if none ever was. */
-    long diskFullNanos();
+    default long diskFullNanos() {
+        return Math.max(faults().lastActiveNanos(FaultKind.FULL_DISK), faults().lastActiveNanos(FaultKind.LOW_SPACE));
+    }
 
     /** When a fault last failed a checkpoint; negative if none ever has. */
     long checkpointFailedNanos();
 
-    /** The most that the clock of a node can have advanced in so much virtual time. */
-    long localNanosMax(int node, long nanos);
-
     boolean runsNewestRelease(int node);
-
-    /** The newest configuration in the log of a running node. */
-    Configuration configurationKnownTo(int node);
-
-    /** The term of a running node. */
-    long termKnownTo(int node);
-
-    /** The term of a committed entry. */
-    long termAt(long index);
 }

@@ -57,15 +57,16 @@ public final class ClusterListenerOracle implements ClusterListener {
         if (cluster.isStopping(node)) {
             return;
         }
-        if (leaderId != cluster.leaderKnownTo(node) || leaderId != 0 && term != cluster.termKnownTo(node)) {
+        if (leaderId != cluster.leaderKnownTo(node)
+                || leaderId != 0 && term != cluster.replica(node).core().term()) {
             report("WRONG_LEADER", " has not reported the leader that it knows");
         }
         long last = committed.lastKey();
         if (configurationIndex < last
-                && cluster.lastIndex(node) == cluster.appliedIndex(node)
+                && cluster.service().monitor().lastIndex(node) == cluster.appliedIndex(node)
                 && last <= cluster.appliedIndex(node)
                 && !committed.get(last).isJoint()
-                && cluster.configurationKnownTo(node).equals(committed.get(last))) {
+                && cluster.replica(node).core().configuration().equals(committed.get(last))) {
             report("MEMBERS_NOT_REPORTED", " has not reported the members of entry " + last);
         }
     }

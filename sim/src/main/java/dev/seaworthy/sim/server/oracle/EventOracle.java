@@ -47,7 +47,7 @@ public final class EventOracle {
                 && (await.from() == ApplicationRequest.AwaitEvents.FROM_NOW
                         || ((EventLog.Page) call.done().value()).next() == await.from())
                 && cluster.appliedIndex(call.node) < call.committedIndex) {
-            call.report(cluster, EVENTS, "STALE_PAGE", "was told that there is no new event, by a member that lags");
+            call.report(EVENTS, "STALE_PAGE", "was told that there is no new event, by a member that lags");
         }
         if (call.done() != null
                 && call.done().value() instanceof EventLog.Page page
@@ -55,7 +55,6 @@ public final class EventOracle {
                         .anyMatch(it -> it.sequence() < history.next()
                                 && indexes.get((int) it.sequence() - 1) > cluster.appliedIndex(call.node))) {
             call.report(
-                    cluster,
                     AuthorizationOracle.AUTHORIZATION,
                     "AHEAD_OF_ROLES",
                     "got events that are newer than the roles that have permitted it");

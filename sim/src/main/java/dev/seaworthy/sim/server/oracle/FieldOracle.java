@@ -10,21 +10,13 @@ import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 /**
  * Compares the fields of replies that the store's specification does not cover with the log and the member. Stateless.
  */
-final class FieldOracle {
+record FieldOracle(ClusterFacts cluster, CommittedLog log) {
     private static final long SECOND_NANOS = 1_000_000_000;
-
-    private final ClusterFacts cluster;
-    private final CommittedLog log;
-
-    FieldOracle(ClusterFacts cluster, CommittedLog log) {
-        this.cluster = cluster;
-        this.log = log;
-    }
 
     void ended(CallRecord<?> call) {
         String field = call.done() == null ? null : wrongField(call, call.done());
         if (field != null) {
-            call.report(cluster, Specification.AS_SPECIFIED, "WRONG_FIELD", "was answered with a wrong ", field);
+            call.report(Specification.AS_SPECIFIED, "WRONG_FIELD", "was answered with a wrong ", field);
         }
     }
 
@@ -41,13 +33,13 @@ final class FieldOracle {
             return isOf(call.node, status) ? null : "status";
         } else if (done.value() instanceof MaintenanceRequest.Captured backup) {
             return isCurrent(call, backup) ? null : "backup";
-        } else if (call.request() instanceof MaintenanceRequest.TakeSnapshot && call.excuse(cluster) == null) {
+        } else if (call.request() instanceof MaintenanceRequest.TakeSnapshot && call.excuse() == null) {
             // A member that cannot take one, as on a full disk, names the one that it has.
             long index = (Long) done.value();
             return log.at(index).index() >= log.at(call.committedIndex).index() && index <= done.index()
                     ? null
                     : "index of the snapshot";
-        } else if (done.value() instanceof MaintenanceRequest.Alarms alarms && call.excuse(cluster) == null) {
+        } else if (done.value() instanceof MaintenanceRequest.Alarms alarms && call.excuse() == null) {
             return alarms.noSpace()
                             == (state.store().footprint()
                                     > cluster.spec().limits().storeBytesMax())
@@ -60,7 +52,7 @@ final class FieldOracle {
     /** A member adds the time since it has applied its last command. */
     private boolean isLeft(CallRecord<?> call, State state, long seconds) {
         Lease lease = state.store().lease(((LeaseRequest.TimeToLive) call.request()).id());
-        long idleNanosMax = cluster.localNanosMax(call.node, cluster.now() - state.appliedNanos());
+        long idleNanosMax = call.localNanosSince(state.appliedNanos());
         return lease != null
                 && seconds <= lease.leftNanos(state.clusterNanos()) / SECOND_NANOS
                 && seconds >= lease.leftNanos(state.clusterNanos() + idleNanosMax) / SECOND_NANOS;
@@ -76,7 +68,7 @@ final class FieldOracle {
     private boolean isCurrent(CallRecord<?> call, MaintenanceRequest.Captured backup) {
         State state = log.at(backup.last().index());
         boolean mayBeStale = ((MaintenanceRequest.Capture) call.request()).allowStale()
-                && (call.excuse(cluster) != null || call.hasTimedOut(cluster));
+                && (call.excuse() != null || call.hasTimedOut());
         return (mayBeStale || !backup.stale())
                 && state.index()
                         >= log.at(backup.stale() ? call.localIndex : call.committedIndex)

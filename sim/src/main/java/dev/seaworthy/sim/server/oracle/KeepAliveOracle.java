@@ -14,18 +14,8 @@ import java.util.List;
  * Checks that every grant and renewal that a member acknowledges was committed after its call arrived, and passes it on
  * to the {@link HeldLeaseOracle}. Also checks that a renewal waits only for the leader's answer. Stateless.
  */
-final class KeepAliveOracle {
+record KeepAliveOracle(ClusterFacts cluster, CommittedLog log, HeldLeaseOracle held) {
     static final String KEEP_ALIVE = "KeepAlive";
-
-    private final ClusterFacts cluster;
-    private final CommittedLog log;
-    private final HeldLeaseOracle held;
-
-    KeepAliveOracle(ClusterFacts cluster, CommittedLog log, HeldLeaseOracle held) {
-        this.cluster = cluster;
-        this.log = log;
-        this.held = held;
-    }
 
     void ended(CallRecord<?> call) {
         Object value = call.done() == null ? null : call.done().value();
@@ -67,7 +57,7 @@ final class KeepAliveOracle {
         if (ttlSeconds == 0) {
             if (log.since(call.committedIndex).stream()
                     .allMatch(it -> it.store().lease(id) != null)) {
-                call.report(cluster, KEEP_ALIVE, "LIVE_LEASE_DENIED", "was told that lease ", id, " has ended");
+                call.report(KEEP_ALIVE, "LIVE_LEASE_DENIED", "was told that lease ", id, " has ended");
             }
             return;
         }
@@ -84,7 +74,6 @@ final class KeepAliveOracle {
         }
         if (backing == null) {
             call.report(
-                    cluster,
                     KEEP_ALIVE,
                     "NOT_RENEWED",
                     "was told that lease " + id + " lasts for " + ttlSeconds + " s, but no entry after ",

@@ -55,18 +55,18 @@ final class LeaderLossOracle {
         }
         boolean resumesWatch = CauseOracle.isWatch(call) || call.request() instanceof AuthRequest.Authenticate;
         if (!resumesWatch && call.outcome == null) {
-            call.report(cluster, LEADER_LOSS, "NOT_REJECTED", "requires a leader, but was admitted without one");
+            call.report(LEADER_LOSS, "NOT_REJECTED", "requires a leader, but was admitted without one");
         } else if (resumesWatch && !everHadLeader && call.rejection() == Cause.NO_LEADER) {
-            call.report(cluster, LEADER_LOSS, "REJECTED_AT_STARTUP", "did not wait for the member's first leader");
+            call.report(LEADER_LOSS, "REJECTED_AT_STARTUP", "did not wait for the member's first leader");
         } else if (CauseOracle.isWatch(call)) {
             long leaderlessNanos = call.startedNanos - lostNanos;
             if (leaderlessNanos < limits.leaderGraceNanos() && call.rejection() == Cause.NO_LEADER) {
-                call.report(cluster, LEADER_LOSS, "REJECTED_IN_ELECTION", "was rejected within the grace period");
+                call.report(LEADER_LOSS, "REJECTED_IN_ELECTION", "was rejected within the grace period");
             } else if (leaderlessNanos > limits.leaderGraceNanos()
                     && call.opened
                     && call.outcome == null
                     && cluster.leaderKnownTo(node) == 0) {
-                call.report(cluster, LEADER_LOSS, "OPENED_LATE", "requires a leader, but began after the grace period");
+                call.report(LEADER_LOSS, "OPENED_LATE", "requires a leader, but began after the grace period");
             }
         }
     }
@@ -77,7 +77,6 @@ final class LeaderLossOracle {
                 call.leader == 0 && knewLeaderNanos < call.arrivedNanos && cluster.leaderKnownTo(node) == 0;
         if (hadNoLeader && call.request() instanceof KvRequest.Write && call.outcome instanceof Outcome.Unknown) {
             call.report(
-                    cluster,
                     LEADER_LOSS,
                     "UNKNOWN_WITHOUT_LEADER",
                     "has an unknown outcome, although it had no leader to go to");
@@ -90,11 +89,11 @@ final class LeaderLossOracle {
         }
         if (call.opened) {
             if (!call.call.requiresLeader() || hasLeader || nowNanos - lostNanos < limits.leaderGraceNanos()) {
-                call.report(cluster, LEADER_LOSS, "STREAM_ENDED_EARLY", "was ended within the grace period");
+                call.report(LEADER_LOSS, "STREAM_ENDED_EARLY", "was ended within the grace period");
             }
         } else if (mustWait(call) && nowNanos - call.startedNanos < expectedWaitNanos(call, limits)) {
             long millis = (nowNanos - call.startedNanos) / 1_000_000;
-            call.report(cluster, LEADER_LOSS, "NOT_RETRIED", "waited only " + millis + " ms for a leader");
+            call.report(LEADER_LOSS, "NOT_RETRIED", "waited only " + millis + " ms for a leader");
         }
     }
 
@@ -108,10 +107,9 @@ final class LeaderLossOracle {
                 && !call.atLeader
                 && ledNanos < call.arrivedNanos
                 && !(call.request() instanceof KvRequest.CompactAt)) {
-            call.report(cluster, LEADER_LOSS, "RELAYED_AGAIN", "was relayed to a follower, which has taken it");
+            call.report(LEADER_LOSS, "RELAYED_AGAIN", "was relayed to a follower, which has taken it");
         } else if (call.rejection() == Cause.NOT_LEADER && leads && call.atLeader) {
-            call.report(
-                    cluster, LEADER_LOSS, "LEADERSHIP_DENIED", "was relayed to the leader, which denies that it leads");
+            call.report(LEADER_LOSS, "LEADERSHIP_DENIED", "was relayed to the leader, which denies that it leads");
         }
     }
 
@@ -132,7 +130,7 @@ final class LeaderLossOracle {
     /** The run is over, and these calls are open. */
     void ran(List<CallRecord<?>> open, long nowNanos) {
         boolean hadLeader = hasLeader;
-        hasLeader = cluster.leaderKnownTo(node) != 0 && !cluster.isStalled(node);
+        hasLeader = cluster.leaderKnownTo(node) != 0 && !cluster.replica(node).isStalled();
         everHadLeader |= hasLeader;
         knewLeaderNanos = cluster.leaderKnownTo(node) != 0 ? cluster.now() : knewLeaderNanos;
         ledNanos = cluster.leaderKnownTo(node) == node ? cluster.now() : ledNanos;
@@ -147,10 +145,7 @@ final class LeaderLossOracle {
                         && nowNanos - call.startedNanos
                                 > limits.timeoutNanos() + cluster.scenario().progressUnitNanos()) {
                     call.report(
-                            cluster,
-                            LEADER_LOSS,
-                            "OBSERVER_STAYS",
-                            "waits at a member that cannot know the election's state");
+                            LEADER_LOSS, "OBSERVER_STAYS", "waits at a member that cannot know the election's state");
                 }
             }
         }
@@ -164,7 +159,7 @@ final class LeaderLossOracle {
             } else if (call.request() instanceof OpenStream
                     && call.opened
                     && call.openedNanos < lostNanos + limits.leaderGraceNanos()) {
-                call.report(cluster, LEADER_LOSS, "STREAM_STAYS", "requires a leader, but outlasts the grace period");
+                call.report(LEADER_LOSS, "STREAM_STAYS", "requires a leader, but outlasts the grace period");
             }
         }
         // The call itself goes on until it has tried to leave its queue.

@@ -40,8 +40,7 @@ final class LeakOracle {
         } else if (!call.cancelled
                 && call.done() != null
                 && bytesOf(call) > cluster.spec().limits().responses().freeBytes()) {
-            call.report(
-                    cluster, AdmissionOracle.ADMISSION, "RESPONSE_NOT_COUNTED", "has a response outside the budget");
+            call.report(AdmissionOracle.ADMISSION, "RESPONSE_NOT_COUNTED", "has a response outside the budget");
         }
     }
 

@@ -56,12 +56,7 @@ final class LockHandoverOracle {
         } else if (call.request() instanceof LockRequest.Acquire acquire && call.rejection() == Cause.SESSION_EXPIRED) {
             checkNotEvicted(call, acquire);
         } else if (call.request() instanceof LockRequest.Proclaim proclaim && !isAsReported(call, proclaim)) {
-            call.report(
-                    cluster,
-                    LockOracle.LOCK_QUEUE,
-                    "WRONG_PROCLAMATION",
-                    "was wrongly ",
-                    CallFormatter.of(call.outcome));
+            call.report(LockOracle.LOCK_QUEUE, "WRONG_PROCLAMATION", "was wrongly ", CallFormatter.of(call.outcome));
         }
     }
 
@@ -75,7 +70,7 @@ final class LockHandoverOracle {
                     && !state.store()
                             .pairs(Range.of(KeyRange.single(own.key())))
                             .hasNext()) {
-                call.report(cluster, LockOracle.LOCK_QUEUE, "EVICTED", "lost its place by ", entry(state.index()));
+                call.report(LockOracle.LOCK_QUEUE, "EVICTED", "lost its place by ", entry(state.index()));
             }
             own = LockOracle.pairs(state, LockOracle.QUEUES).stream()
                     .filter(pair -> Arrays.equals(pair.value(), acquire.value()))
@@ -123,7 +118,6 @@ final class LockHandoverOracle {
             String excuse = cluster.service().excuse(call.node, sinceNanos);
             if (!call.cancelled && isDue(call)) {
                 cluster.service()
-                        .obligations()
                         .pending(
                                 Obligation.LOCK,
                                 call,

@@ -120,7 +120,6 @@ final class LockOracle {
     private void checkHead(CallRecord<?> call, long sinceIndex, byte[] name, Predicate<KeyValue> isReported) {
         if (log.since(sinceIndex).stream().noneMatch(state -> isReported.test(head(state, name)))) {
             call.report(
-                    cluster,
                     LOCK_QUEUE,
                     "NOT_THE_HEAD",
                     "was answered with a head that its queue has not had from ",
@@ -151,8 +150,7 @@ final class LockOracle {
             ByteBuffer value = ByteBuffer.wrap(pair.value());
             CallRecord<?> joiner = joining.get(value);
             if (joiner != null && wasCancelledBeforeItsGrant(joiner)) {
-                joiner.report(
-                        cluster, LOCK_QUEUE, "JOINED_WHEN_CANCELLED", "has joined its queue after it was cancelled");
+                joiner.report(LOCK_QUEUE, "JOINED_WHEN_CANCELLED", "has joined its queue after it was cancelled");
             }
             joining.computeIfPresent(value, (same, call) -> hasJoined(call) ? null : call);
             writtenNanos.putIfAbsent(value, cluster.now());
@@ -160,7 +158,6 @@ final class LockOracle {
             if (owner != null && isOverdue(owner, pair) && !mayStay(owner, pair)) {
                 owner.call()
                         .report(
-                                cluster,
                                 LOCK_QUEUE,
                                 "ENTRY_OUTLIVES_CALL",
                                 "has ended (" + CallFormatter.of(owner.call().outcome)

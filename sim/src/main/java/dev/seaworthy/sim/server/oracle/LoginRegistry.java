@@ -85,8 +85,7 @@ final class LoginRegistry {
     /** Whether a token that is issued now lasts longer than its lifetime and a tenth, in whole seconds. */
     boolean lastsTooLong(CallRecord<?> call, Credentials.Token token) {
         State state = log.at(cluster.appliedIndex(call.node));
-        long nowNanosMax =
-                state.clusterNanos() + cluster.localNanosMax(call.node, cluster.now() - state.appliedNanos());
+        long nowNanosMax = state.clusterNanos() + call.localNanosSince(state.appliedNanos());
         long ttlNanos = cluster.spec().limits().users().tokenTtlNanos();
         return signedEndNanos(token) > nowNanosMax + ttlNanos + ttlNanos / TTL_MARGIN_PART + 2 * SECOND_NANOS;
     }
@@ -154,9 +153,7 @@ final class LoginRegistry {
     private boolean isSignedFor(CallRecord<?> call, List<State> states) {
         long endNanos = signedEndNanos((Credentials.Token) call.credentials);
         return states.stream()
-                .allMatch(state ->
-                        state.clusterNanos() + cluster.localNanosMax(call.node, cluster.now() - state.appliedNanos())
-                                < endNanos);
+                .allMatch(state -> state.clusterNanos() + call.localNanosSince(state.appliedNanos()) < endNanos);
     }
 
     /** Tokens are extended in the background, which is promised only by a serving majority with capacity and space. */
@@ -169,7 +166,7 @@ final class LoginRegistry {
                                         < spec.limits().storeBytesMax()));
         long sinceNanos = extensible ? login.lastUseNanos : login.call.arrivedNanos;
         return cluster.now() + furtherNanos < sinceNanos + spec.limits().users().tokenTtlNanos() - marginNanos()
-                && login.call.excuse(cluster) == null;
+                && login.call.excuse() == null;
     }
 
     /** Allows for clock drift, and for the time that an extension takes to reach the log. */

@@ -54,7 +54,7 @@ record MemberCauses(
         if (call.request() instanceof MemberRequest.Join join) {
             // Its member may also know the URL from its own configuration file.
             return cause == Cause.MEMBER_NOT_FOUND
-                            && (call.excuse(cluster) != null || !wasAlwaysTaken(List.of(join.peerUrl())))
+                            && (call.excuse() != null || !wasAlwaysTaken(List.of(join.peerUrl())))
                     || cause == Cause.MEMBER_HAS_RUN;
         }
         return configurations.stream().anyMatch(members -> holdsIn(members, cause));
@@ -184,7 +184,7 @@ record MemberCauses(
     }
 
     private boolean serves(Member member) {
-        return call.isServingThroughout(member, cluster);
+        return call.isServingThroughout(member);
     }
 
     /** A learner must catch up within an election timeout. */

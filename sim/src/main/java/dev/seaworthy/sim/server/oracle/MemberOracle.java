@@ -46,7 +46,7 @@ final class MemberOracle {
         if (call.done() != null
                 && call.request() instanceof MaintenanceRequest.MoveLeader move
                 && cluster.leaderKnownTo(call.node) != move.nodeId()) {
-            call.report(cluster, MEMBER_REQUESTS, "NOT_TRANSFERRED", "succeeded, but its target does not lead");
+            call.report(MEMBER_REQUESTS, "NOT_TRANSFERRED", "succeeded, but its target does not lead");
         }
         if (call.done() == null || !(call.done().value() instanceof MemberList list)) {
             return;
@@ -54,7 +54,7 @@ final class MemberOracle {
         Long from = configurations.floorKey(call.committedIndex);
         if (call.request() instanceof MemberRequest.Change change
                 && configurations.tailMap(from).values().stream().noneMatch(it -> reflects(it, change, list))) {
-            call.report(cluster, MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
+            call.report(MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
         }
         if (call.request() instanceof MemberRequest.Join join) {
             checkJoin(call, new Member(list.members().get(0).member().nodeId(), join.diskId()), from);
@@ -63,14 +63,14 @@ final class MemberOracle {
         boolean wasMember = !removedByOperator.contains(added)
                 && configurations.headMap(from, true).values().stream().anyMatch(it -> has(it.members(), added));
         if (added != 0 && (!assigned.add(added) || wasMember)) {
-            call.report(cluster, MEMBER_REQUESTS, "ID_REUSED", "got node id ", added, " a second time");
+            call.report(MEMBER_REQUESTS, "ID_REUSED", "got node id ", added, " a second time");
         }
     }
 
     private void checkJoin(CallRecord<?> call, Member joined, long from) {
         if (configurations.tailMap(from).values().stream()
                 .noneMatch(it -> it.learners().contains(joined))) {
-            call.report(cluster, MEMBER_REQUESTS, "NOT_CHANGED", "was admitted, but is no committed learner");
+            call.report(MEMBER_REQUESTS, "NOT_CHANGED", "was admitted, but is no committed learner");
         }
     }
 

@@ -15,15 +15,7 @@ import java.util.List;
  * Checks the members' records: what calls change and list, and that while a majority serves each member records its
  * name, and each learner that is to vote is promoted. Not thread safe.
  */
-final class MemberRecordOracle {
-
-    private final ClusterFacts cluster;
-    private final CommittedLog log;
-
-    MemberRecordOracle(ClusterFacts cluster, CommittedLog log) {
-        this.cluster = cluster;
-        this.log = log;
-    }
+record MemberRecordOracle(ClusterFacts cluster, CommittedLog log) {
 
     void ended(CallRecord<?> call) {
         if (call.done() == null || !(call.done().value() instanceof MemberList list)) {
@@ -32,11 +24,11 @@ final class MemberRecordOracle {
         List<State> states = log.since(call.committedIndex);
         if (call.request() instanceof MemberRequest.Update update) {
             if (states.stream().noneMatch(state -> shows(state.members().of(update.nodeId()), update))) {
-                call.report(cluster, MemberOracle.MEMBER_REQUESTS, "NOT_UPDATED", "succeeded, but no record shows it");
+                call.report(MemberOracle.MEMBER_REQUESTS, "NOT_UPDATED", "succeeded, but no record shows it");
             }
         } else if (call.request() instanceof MemberRequest.ListMembers request && !request.serializable()) {
             if (states.stream().noneMatch(state -> list.members().stream().allMatch(entry -> agrees(state, entry)))) {
-                call.report(cluster, MemberOracle.MEMBER_REQUESTS, "STALE_LIST", "was answered with outdated records");
+                call.report(MemberOracle.MEMBER_REQUESTS, "STALE_LIST", "was answered with outdated records");
             }
         }
     }
@@ -72,7 +64,6 @@ final class MemberRecordOracle {
                                     && cluster.configuration().learners().contains(record.member()))) {
                 // An attempt from before the member served may have to time out first.
                 cluster.service()
-                        .obligations()
                         .pending(
                                 isNamed ? Obligation.PROMOTION : Obligation.ANNOUNCEMENT,
                                 Arrays.asList(node, record, relayLimitNanos),

@@ -6,9 +6,7 @@ import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.LeaseRequest;
-import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
-import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import java.util.ArrayList;
@@ -127,7 +125,7 @@ public final class ProcessOracle {
     /** The core reports an outcome. */
     public <R> void ended(CallRecord<R> call, Outcome<R> outcome, boolean reserved) {
         if (call.outcome != null) {
-            call.report(cluster, CALL_OUTCOME, "TWO_OUTCOMES", "got a second outcome: ", CallFormatter.of(outcome));
+            call.report(CALL_OUTCOME, "TWO_OUTCOMES", "got a second outcome: ", CallFormatter.of(outcome));
             return;
         }
         call.outcome = outcome;
@@ -137,7 +135,7 @@ public final class ProcessOracle {
             long waitMaxNanos = cluster.scenario().limits().electionTimeoutMaxNanos();
             call.metLimit |= outcome.cause() == Cause.TOO_MANY_REQUESTS
                     && (!databaseQueries.isEmpty() || call.arrivedNanos <= abandonedQueryUntilNanos)
-                    && (cluster.localNanosMax(node, cluster.now() - call.arrivedNanos) > waitMaxNanos
+                    && (call.localNanosSince(call.arrivedNanos) > waitMaxNanos
                             || !cluster.spec().hasAmpleCapacity());
             checkQueryTimeout(call);
             if (call.cancelled || outcome.cause() == Cause.TIMED_OUT) {
@@ -159,7 +157,7 @@ public final class ProcessOracle {
 
     /** The query of a call is known to run if the database has one for each open call, and none was abandoned. */
     private void checkQueryTimeout(CallRecord<?> call) {
-        long tookNanos = cluster.localNanosMax(node, cluster.now() - call.arrivedNanos);
+        long tookNanos = call.localNanosSince(call.arrivedNanos);
         if (call.outcome.cause() == Cause.TIMED_OUT
                 && tookNanos < call.call.timeoutNanos() / 100 * CallRecord.TIMED_OUT_PERCENT
                 && abandonedQueryUntilNanos < 0
@@ -167,7 +165,7 @@ public final class ProcessOracle {
                         >= Stream.concat(open.stream(), arrived.stream())
                                 .filter(ProcessOracle::isQuery)
                                 .count()) {
-            call.report(cluster, CALL_OUTCOME, "QUERY_CUT_OFF", "has timed out in the database before its deadline");
+            call.report(CALL_OUTCOME, "QUERY_CUT_OFF", "has timed out in the database before its deadline");
         }
     }
 
@@ -222,7 +220,7 @@ public final class ProcessOracle {
                 }
             }
             if (!overdue.isEmpty() && overdue.size() > lastQuery - overdue.get(0).earlierQueries) {
-                overdue.get(0).report(cluster, CALL_OUTCOME, "DEADLINE_MISSED", "waits for another call's query");
+                overdue.get(0).report(CALL_OUTCOME, "DEADLINE_MISSED", "waits for another call's query");
             }
         }
         newestQuery = databaseQueries.isEmpty() ? 0 : databaseQueries.last();
@@ -260,7 +258,7 @@ public final class ProcessOracle {
             for (CallRecord<?> call : open) {
                 nextDeadlineNanos = Math.min(nextDeadlineNanos, call.deadlineNanos);
                 if (localNanos > call.deadlineNanos) {
-                    call.report(cluster, CALL_OUTCOME, "DEADLINE_MISSED", "has no outcome after its deadline");
+                    call.report(CALL_OUTCOME, "DEADLINE_MISSED", "has no outcome after its deadline");
                 }
             }
         }
@@ -269,10 +267,7 @@ public final class ProcessOracle {
     private long timeoutNanos(CallRecord<?> call) {
         Request<?> request = call.request();
         long serverNanos = cluster.spec().limits().calls().timeoutNanos();
-        if (request instanceof OpenStream
-                || request instanceof LockRequest.Acquire
-                || request instanceof LockRequest.AwaitLeader
-                || request instanceof ApplicationRequest.AwaitEvents
+        if (call.waitsForOthers()
                 || request instanceof AuthRequest.Authenticate
                 || request instanceof MaintenanceRequest.MoveLeader
                 || request instanceof MaintenanceRequest.TakeSnapshot
@@ -286,7 +281,7 @@ public final class ProcessOracle {
     /** The core has been stopped, which must end all calls. */
     public void stopped() {
         for (CallRecord<?> call : open) {
-            call.report(cluster, CALL_OUTCOME, "NO_OUTCOME", "has no outcome although its member has stopped");
+            call.report(CALL_OUTCOME, "NO_OUTCOME", "has no outcome although its member has stopped");
         }
     }
 }

@@ -13,17 +13,9 @@ import java.util.Arrays;
 /**
  * Checks the limits that a leader has to enforce itself, because the member that took a call may know less. Stateless.
  */
-public final class ProposalOracle {
+public record ProposalOracle(ClusterFacts cluster, CommittedLog log) {
     private static final byte[] ENABLE_LEASES = KvCodec.encode(new LeaseCommand.Enable());
     private static final byte[] ENABLE_LARGE_TRANSACTIONS = KvCodec.encodeEnableLargeTransactions();
-
-    private final ClusterFacts cluster;
-    private final CommittedLog log;
-
-    ProposalOracle(ClusterFacts cluster, CommittedLog log) {
-        this.cluster = cluster;
-        this.log = log;
-    }
 
     /** A server whose store has this state passes a command to its replica. */
     public void proposed(int node, byte[] command, StoreView store) {
@@ -45,7 +37,7 @@ public final class ProposalOracle {
 
     /** A member without a recorded name may never have been started. */
     private void checkReleases(int leader) {
-        for (Member member : cluster.configurationKnownTo(leader).members()) {
+        for (Member member : cluster.replica(leader).core().configuration().members()) {
             int node = (int) member.nodeId();
             if (node != leader
                     && node <= cluster.scenario().nodes()

@@ -20,25 +20,14 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
-import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /** Checks that every read is answered as the specification does, from a state that is new enough. Stateless. */
-final class ReadOracle {
+record ReadOracle(CommittedLog log, LoginRegistry logins) {
     static final String READ_YOUR_WRITES = "ReadYourWrites";
-
-    private final ViolationSink sink;
-    private final CommittedLog log;
-    private final LoginRegistry logins;
-
-    ReadOracle(ViolationSink sink, CommittedLog log, LoginRegistry logins) {
-        this.sink = sink;
-        this.log = log;
-        this.logins = logins;
-    }
 
     static boolean isRefusalOfStore(Cause cause) {
         return Arrays.stream(KvReply.Reason.values()).anyMatch(reason -> Cause.of(reason) == cause);
@@ -53,7 +42,6 @@ final class ReadOracle {
             }
         } else if (call.done() != null && !agreesWithSomeState(call)) {
             call.report(
-                    sink,
                     HistoryRecorder.LINEARIZABILITY,
                     "STALE_READ",
                     "got an answer that is wrong in every state from ",
@@ -68,7 +56,6 @@ final class ReadOracle {
         long required = read.serializable() ? call.localIndex : call.committedIndex;
         if (state.index() < log.at(required).index()) {
             call.report(
-                    sink,
                     read.serializable() ? READ_YOUR_WRITES : HistoryRecorder.LINEARIZABILITY,
                     "STALE_READ",
                     "was answered from ",
@@ -82,7 +69,6 @@ final class ReadOracle {
         if (!expected.contains((KvReply) done.value())
                 || done.revision() != state.store().revision()) {
             call.report(
-                    sink,
                     Specification.AS_SPECIFIED,
                     "WRONG_ANSWER",
                     "was answered with " + done.value() + " from ",
@@ -104,7 +90,6 @@ final class ReadOracle {
         KvReply bounded = store.answer(by, query, fits ? bytes : bytes - 1);
         if (fits ? !bounded.equals(reply) : CommittedLog.causeOf(bounded) != Cause.REPLY_TOO_LARGE) {
             call.report(
-                    sink,
                     Specification.AS_SPECIFIED,
                     "WRONG_BOUND",
                     "has a reply of " + bytes + " bytes, but a bound " + (fits ? "of" : "below") + " that gives ",
@@ -118,7 +103,6 @@ final class ReadOracle {
         store.pairs(range).forEachRemaining(streamed::add);
         if (!streamed.equals(reply.pairs())) {
             call.report(
-                    sink,
                     Specification.AS_SPECIFIED,
                     "WRONG_STREAM",
                     "would be streamed as " + streamed + ", but the specification requires " + reply.pairs());
@@ -137,7 +121,7 @@ final class ReadOracle {
                 return;
             }
         }
-        call.report(sink, Specification.AS_SPECIFIED, "WRONG_REFUSAL", "was rejected with ", cause, " without reason");
+        call.report(Specification.AS_SPECIFIED, "WRONG_REFUSAL", "was rejected with ", cause, " without reason");
     }
 
     /** Judges the linearizable reads of leases and users. True for all other requests. */

@@ -110,7 +110,8 @@ public final class RemovalOracle {
             hasBeenMember[node] |= appliedIndex >= Math.max(1, addedIndex[node]);
         } else if ((hasBeenMember[node] || isKnownToServers[node])
                 && !hasReported[node]
-                && !MemberOracle.has(cluster.configurationKnownTo(node).members(), node)) {
+                && !MemberOracle.has(
+                        cluster.replica(node).core().configuration().members(), node)) {
             report(node, "REMOVAL_IGNORED", " has applied its removal, but keeps serving");
         }
     }

@@ -62,7 +62,7 @@ public final class ServerOracles {
         authorization = new AuthorizationOracle(cluster, log, logins);
 
         writes = new WriteOracle(cluster, log, logins);
-        reads = new ReadOracle(cluster, log, logins);
+        reads = new ReadOracle(log, logins);
         leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
         keepAlives = new KeepAliveOracle(cluster, log, leases);
         locks = new LockOracle(cluster, log);
@@ -249,7 +249,7 @@ public final class ServerOracles {
     /** A call that a member relays meets the limits of the leader, too. */
     void shareLimits(CallRecord<?> ended) {
         // The leader's clock may have jumped past the deadline of a call in a queue.
-        boolean expiredInQueue = ended.rejection() == Cause.TOO_MANY_REQUESTS && ended.hasTimedOut(cluster);
+        boolean expiredInQueue = ended.rejection() == Cause.TOO_MANY_REQUESTS && ended.hasTimedOut();
         if (ended.call.relayed() && ended.outcome.cause() != null && (ended.metLimit || expiredInQueue)) {
             relayLimitNanos = cluster.now();
             locks.relayMetLimit(ended);

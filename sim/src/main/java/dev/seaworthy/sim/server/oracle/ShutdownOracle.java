@@ -32,17 +32,13 @@ final class ShutdownOracle {
 
     void opened(CallRecord<?> call) {
         if (hadBegun(call.node, cluster.now())) {
-            call.report(cluster, SHUTDOWN, "STREAM_ADMITTED", "was admitted during a shutdown");
+            call.report(SHUTDOWN, "STREAM_ADMITTED", "was admitted during a shutdown");
         }
     }
 
     void ended(CallRecord<?> call) {
         if (call.waitsForOthers() && hadBegun(call.node, call.arrivedNanos) && call.rejection() != Cause.STOPPED) {
-            call.report(
-                    cluster,
-                    SHUTDOWN,
-                    "NOT_REJECTED",
-                    "could last indefinitely, but was not rejected for the shutdown");
+            call.report(SHUTDOWN, "NOT_REJECTED", "could last indefinitely, but was not rejected for the shutdown");
         }
         // The outcome of a relayed write has no index.
         boolean forwarded = call.request() instanceof KvRequest.Write
@@ -50,7 +46,7 @@ final class ShutdownOracle {
                 && call.done().index() != 0
                 && !call.atLeader;
         if (forwarded && call.leader == cluster.leaderKnownTo(call.node) && hadBegun(call.leader, call.arrivedNanos)) {
-            call.report(cluster, SHUTDOWN, "FORWARDED_WRITE_TAKEN", "was executed by a leader that shuts down");
+            call.report(SHUTDOWN, "FORWARDED_WRITE_TAKEN", "was executed by a leader that shuts down");
         }
     }
 }

@@ -4,6 +4,8 @@ import static dev.seaworthy.sim.event.Sentence.index;
 import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.Scenario;
 
 /**
  * Checks that a process takes a snapshot right after a command whose effect a restart must see at once. Release 0.1.0
@@ -16,8 +18,9 @@ public final class SnapshotDemandOracle {
     /** What a restart must know of the store before it has read the log. */
     private record Features(boolean leasesOrUsers, boolean authentication) {}
 
-    private final ClusterFacts cluster;
+    private final boolean hasApplication;
     private final int node;
+    private final ViolationSink sink;
     private Features features = new Features(false, false);
 
     /** The last entry that has changed the features, if no snapshot covers it; otherwise 0. */
@@ -28,16 +31,17 @@ public final class SnapshotDemandOracle {
 
     private boolean saving;
 
-    /** Creates the oracle of a process that starts, and whose release takes snapshots. */
-    public SnapshotDemandOracle(ClusterFacts cluster, int node) {
-        this.cluster = cluster;
+    /** Creates the oracle of a process that starts. */
+    public SnapshotDemandOracle(Scenario scenario, int node, ViolationSink sink) {
+        hasApplication = scenario.server() != null && scenario.server().applicationPpm() > 0;
         this.node = node;
+        this.sink = sink;
     }
 
     private Features featuresOf(StoreView store) {
         // Release 0.1.0 also refuses a snapshot with the state of an application, which may have come first.
-        boolean leasesOrUsers = cluster.spec().applicationPpm() == 0
-                && (store.hasLeases() || store.auth().hasEverChanged());
+        boolean leasesOrUsers =
+                !hasApplication && (store.hasLeases() || store.auth().hasEverChanged());
         return new Features(leasesOrUsers, store.auth().enabled());
     }
 
@@ -76,7 +80,7 @@ public final class SnapshotDemandOracle {
     /** The replica has run, and has not halted. */
     public void ran() {
         if (uncoveredIndex != 0 && !fresh && !saving) {
-            cluster.report(
+            sink.report(
                     SNAPSHOT_DEMAND,
                     "NOT_TAKEN",
                     node(node),

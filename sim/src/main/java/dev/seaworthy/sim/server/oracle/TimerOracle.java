@@ -54,7 +54,6 @@ public final class TimerOracle {
         pending.entrySet().stream().min(Map.Entry.comparingByValue()).ifPresent(next -> {
             long leftNanos = Math.max(0, next.getValue() - clusterNanos);
             cluster.service()
-                    .obligations()
                     .pending(
                             Obligation.TIMER,
                             List.of(

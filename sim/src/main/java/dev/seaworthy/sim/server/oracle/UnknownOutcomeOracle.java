@@ -12,21 +12,13 @@ import dev.seaworthy.sim.oracle.ghost.Obligation;
  * Checks that a call ends with an unknown outcome only when its time is over, it is cancelled, or it meets a limit.
  * Before that, a fault is an excuse only if it has taken away what the call was waiting for. Immutable.
  */
-final class UnknownOutcomeOracle {
-    private final ClusterFacts cluster;
-    private final CommittedLog log;
-
-    UnknownOutcomeOracle(ClusterFacts cluster, CommittedLog log) {
-        this.cluster = cluster;
-        this.log = log;
-    }
+record UnknownOutcomeOracle(ClusterFacts cluster, CommittedLog log) {
 
     void ended(CallRecord<?> call) {
         if (call.outcome instanceof Outcome.Unknown
-                && cluster.judges(Check.UNKNOWN_IS_EXPLAINED, call.excuse(cluster) == null ? null : loss(call))
-                && !(call.cancelled || call.metLimit || call.hasTimedOut(cluster) || failsToLeaveQueue(call))) {
+                && cluster.judges(Check.UNKNOWN_IS_EXPLAINED, call.excuse() == null ? null : loss(call))
+                && !(call.cancelled || call.metLimit || call.hasTimedOut() || failsToLeaveQueue(call))) {
             call.report(
-                    cluster,
                     Obligation.AVAILABILITY,
                     "UNKNOWN_WITHOUT_FAULT",
                     "has an unknown outcome that no fault or timeout explains: ",
@@ -51,7 +43,7 @@ final class UnknownOutcomeOracle {
 
     private boolean hasKeptItsLeader(CallRecord<?> call) {
         int leader = (int) cluster.leaderKnownTo(call.node);
-        return cluster.termKnownTo(call.node) == call.term && leader != 0 && cluster.leads(leader, call.term);
+        return cluster.replica(call.node).core().term() == call.term && leader != 0 && cluster.leads(leader, call.term);
     }
 
     /** The first attempt to delete its entry meets backpressure, or a change of root. The entry is then still there. */

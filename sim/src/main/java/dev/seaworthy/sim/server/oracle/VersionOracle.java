@@ -62,19 +62,18 @@ public final class VersionOracle {
         if (call.rejection() == Cause.VERSION_NOT_SUPPORTED
                 && call.request() instanceof ApplicationRequest.Submit submit
                 && submit.version() <= versionAt.floorEntry(call.committedIndex).getValue()) {
-            call.report(cluster, VERSIONS, "WRONGLY_REJECTED", "was rejected for a version that the cluster had");
+            call.report(VERSIONS, "WRONGLY_REJECTED", "was rejected for a version that the cluster had");
         } else if (call.rejection() == Cause.VERSION_NOT_SUPPORTED
                 && call.request() instanceof ApplicationRequest.Submit submit
                 && submit.version() <= supported.getOrDefault((long) call.node, 1)
                 && !hasAwaitedUpgrade(call)) {
-            call.report(
-                    cluster, VERSIONS, "UPGRADE_NOT_AWAITED", "was rejected before the cluster had time to upgrade");
+            call.report(VERSIONS, "UPGRADE_NOT_AWAITED", "was rejected before the cluster had time to upgrade");
         }
     }
 
     private boolean hasAwaitedUpgrade(CallRecord<?> call) {
         ServerLimits.Calls limits = cluster.spec().limits().calls();
-        return cluster.localNanosMax(call.node, cluster.now() - call.arrivedNanos)
+        return call.localNanosSince(call.arrivedNanos)
                 >= Math.min(limits.capabilityWaitNanos(), LeaderLossOracle.expectedWaitNanos(call, limits));
     }
 
@@ -91,8 +90,7 @@ public final class VersionOracle {
         String excuse =
                 service.allServe(cluster.now()) && service.allRunNewestRelease() ? null : "a member has a fault";
         if (isUpgradeDue()) {
-            service.obligations()
-                    .pending(Obligation.UPGRADE, version(), excuse, 0, "the cluster stays at version ", version());
+            service.pending(Obligation.UPGRADE, version(), excuse, 0, "the cluster stays at version ", version());
         } else if (versionAt.size() > 1) {
             cluster.judges(Check.VERSION_RISES, excuse);
         }

@@ -46,7 +46,7 @@ public final class WatchBufferOracle {
     /** @param blockedNanos for how long the stream has had no credit */
     public void onAborted(StreamOracle stream, long blockedNanos) {
         unread.remove(stream);
-        if (cluster.localNanosMax(node, blockedNanos) < limits.stallNanos()) {
+        if (cluster.machine(node).clock().advanceMax(blockedNanos) < limits.stallNanos()) {
             cluster.report(WatchOracle.WATCHES, "ABORTED_EARLY", node(node), " aborts a stream that is not stalled");
         }
     }

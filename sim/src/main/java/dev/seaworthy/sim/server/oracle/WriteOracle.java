@@ -165,9 +165,8 @@ final class WriteOracle {
         } else if (call.done() != null) {
             if (call.cancelled
                     && call.done().index() != 0
-                    && cluster.termAt(call.done().index()) > call.cancelledTerm) {
+                    && cluster.committedEntry(call.done().index()).term() > call.cancelledTerm) {
                 call.report(
-                        cluster,
                         EXACTLY_ONCE,
                         "CANCELLED_BUT_RETRIED",
                         "was sent to a new leader after its client had cancelled it");
@@ -185,13 +184,7 @@ final class WriteOracle {
         if (onlyFromLog
                 && log.after(call.committedIndex).stream()
                         .noneMatch(state -> state.refusal() == cause && command.equals(state.command()))) {
-            call.report(
-                    cluster,
-                    Specification.AS_SPECIFIED,
-                    "WRONG_REFUSAL",
-                    "was rejected with ",
-                    cause,
-                    ", but no entry was");
+            call.report(Specification.AS_SPECIFIED, "WRONG_REFUSAL", "was rejected with ", cause, ", but no entry was");
         }
         return null;
     }
@@ -209,13 +202,12 @@ final class WriteOracle {
                 acknowledged.set((int) done.index());
                 // For writes of keys, the reads that follow show this.
                 if (!(command instanceof KvOperation) && cluster.appliedIndex(call.node) < state.index()) {
-                    call.report(cluster, ReadOracle.READ_YOUR_WRITES, "NOT_APPLIED", "was acknowledged unapplied");
+                    call.report(ReadOracle.READ_YOUR_WRITES, "NOT_APPLIED", "was acknowledged unapplied");
                 }
                 return state;
             }
         }
         call.report(
-                cluster,
                 HistoryRecorder.LINEARIZABILITY,
                 "WRITE_WITHOUT_ENTRY",
                 "was " + CallFormatter.of(done) + ", but no entry of its own after ",
@@ -237,20 +229,19 @@ final class WriteOracle {
                     && states.get(0).store().footprint() > quota
                     && cluster.appliedIndex(call.node)
                             < log.at(call.committedIndex).index()) {
-                call.report(cluster, QUOTA, "STALE_REJECTION", "was rejected for lack of space by a member that lags");
+                call.report(QUOTA, "STALE_REJECTION", "was rejected for lack of space by a member that lags");
             }
             // The full disks of a minority are no reason.
-            if (call.excuse(cluster) == null
+            if (call.excuse() == null
                     && log.since(call.committedIndex).stream()
                             .allMatch(state -> state.store().footprint() <= quota)) {
-                call.report(
-                        cluster, QUOTA, "SPACE_DENIED", "was rejected for lack of space, but the store is not full");
+                call.report(QUOTA, "SPACE_DENIED", "was rejected for lack of space, but the store is not full");
             }
         } else if (addsData
                 && log.latest().store().footprint() > quota
                 && cluster.judges(Check.QUOTA_ENFORCED, null)
                 && states.stream().allMatch(state -> state.store().footprint() > quota)) {
-            call.report(cluster, QUOTA, "QUOTA_EXCEEDED", "was not rejected, although the store was full");
+            call.report(QUOTA, "QUOTA_EXCEEDED", "was not rejected, although the store was full");
         }
     }
 }
