@@ -22,7 +22,7 @@ final class CheckpointOracle {
         this.reference = reference;
         this.factory = factory;
         this.node = node;
-        workspace = reference.workspace();
+        workspace = reference.workspace;
     }
 
     /** The writer of the checkpoint that began after this index has ended. */
@@ -35,8 +35,7 @@ final class CheckpointOracle {
         try {
             content = workspace.onCopy(factory, files, ScratchDatabase::content);
         } catch (Exception e) {
-            Mistake.CHECKPOINT_INCOMPLETE.report(
-                    workspace.sink(), subject, " cannot be opened: ", workspace.describe(e));
+            Mistake.CHECKPOINT_INCOMPLETE.report(workspace.sink, subject, " cannot be opened: ", workspace.describe(e));
             return;
         }
         if (content.index() != index || !reference.isRight(content)) {
@@ -46,7 +45,7 @@ final class CheckpointOracle {
                     .cause()
                     .orElse(isLate ? Mistake.CHECKPOINT_LATE : Mistake.CHECKPOINT_INCOMPLETE)
                     .report(
-                            workspace.sink(),
+                            workspace.sink,
                             subject,
                             content.index() == index
                                     ? " has other data"
@@ -61,7 +60,7 @@ final class CheckpointOracle {
         complete.forEach((directory, files) -> {
             List<String> changed = files.differences(FileImage.read(directory));
             if (!changed.isEmpty()) {
-                Mistake.CHECKPOINT_CHANGED.report(workspace.sink(), Sentence.node(node), " has changed ", changed);
+                Mistake.CHECKPOINT_CHANGED.report(workspace.sink, Sentence.node(node), " has changed ", changed);
             }
         });
     }

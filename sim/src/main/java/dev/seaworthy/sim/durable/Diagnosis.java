@@ -74,12 +74,10 @@ final class Diagnosis {
     }
 
     private boolean differs(Circumstance circumstance) {
-        Workspace workspace = reference.workspace();
+        Workspace workspace = reference.workspace;
         try {
             return !workspace.onCopy(
-                    circumstance.includes(Circumstance.CODE)
-                            ? factory
-                            : workspace.code().current(),
+                    circumstance.includes(Circumstance.CODE) ? factory : workspace.code.current(),
                     FileImage.EMPTY,
                     database -> repeat(database, circumstance));
         } catch (Exception notThrownByTheReference) {
@@ -91,7 +89,7 @@ final class Diagnosis {
     private boolean repeat(ScratchDatabase database, Circumstance circumstance) throws Exception {
         long previous = 0;
         for (Map.Entry<Long, List<byte[]>> step : history.entrySet()) {
-            List<Execution> commands = reference.log().between(previous, step.getKey());
+            List<Execution> commands = reference.log.between(previous, step.getKey());
             previous = step.getKey();
             int size = previous > openedIndex && circumstance.includes(Circumstance.BATCHES) ? commands.size() : 1;
             for (int from = 0; from < commands.size(); from += size) {

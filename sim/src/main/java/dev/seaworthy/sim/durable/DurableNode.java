@@ -46,7 +46,7 @@ public final class DurableNode {
     /** The files of the database at a sync. */
     private record Copy(FileImage files, long index) {}
 
-    private final NodeHost host;
+    final NodeHost host;
     private final ReferenceDatabase reference;
     private final Workspace workspace;
     private final StateDisk disk;
@@ -88,13 +88,9 @@ public final class DurableNode {
     public DurableNode(NodeHost host, ReferenceDatabase reference) {
         this.host = host;
         this.reference = reference;
-        workspace = reference.workspace();
+        workspace = reference.workspace;
         owners = new OwnerOracle(host.id(), workspace.newDirectory(), workspace);
         disk = new StateDisk(owners.folder(), () -> host.onEvent(TriggerEvent.CHECKPOINT_INSTALLING));
-    }
-
-    NodeHost host() {
-        return host;
     }
 
     DurableStateMachine.Factory factory() {
@@ -111,14 +107,14 @@ public final class DurableNode {
      * @throws IllegalArgumentException if that fails, which has been reported
      */
     public DurableApplication start(boolean previousCode) {
-        factory = previousCode ? workspace.code().previous() : workspace.code().current();
+        factory = previousCode ? workspace.code.previous() : workspace.code.current();
         verified.clear();
-        disk.files().useBudget(host.spaceBudget());
-        Path latest = disk.files().latest();
+        disk.files.useBudget(host.spaceBudget());
+        Path latest = disk.files.latest();
         offlineFiles = Files.exists(latest) ? FileImage.read(latest) : FileImage.EMPTY;
         try {
             application =
-                    workspace.openApplication(new DurablePorts(this::open, disk.files(), this::submit, new Observer()));
+                    workspace.openApplication(new DurablePorts(this::open, disk.files, this::submit, new Observer()));
         } catch (IllegalArgumentException e) {
             workspace.reportFailure(
                     Objects.requireNonNullElse(e.getCause(), e),
@@ -135,8 +131,8 @@ public final class DurableNode {
 
     private DurableStateMachine open(Path directory) throws Exception {
         FileImage files = FileImage.read(directory);
-        boolean hasOtherFiles = directory.equals(disk.files().incoming())
-                ? !disk.files().list(directory).equals(fetched.items())
+        boolean hasOtherFiles = directory.equals(disk.files.incoming())
+                ? !disk.files.list(directory).equals(fetched.items())
                 : disk.installing() != null
                         && !files.differences(disk.installing()).isEmpty();
         if (hasOtherFiles) {
@@ -197,7 +193,7 @@ public final class DurableNode {
     }
 
     void onClosed(Path directory) {
-        if (directory.equals(disk.files().incoming())) {
+        if (directory.equals(disk.files.incoming())) {
             requireVerified(directory, " installs");
             disk.beginInstall();
         }
@@ -216,16 +212,14 @@ public final class DurableNode {
     /** The replica gives up its log as far as a snapshot reaches, so the database must have that durably. */
     public void requireSynced(long snapshotIndex, String code, String action) {
         if (!hasSynced(snapshotIndex)) {
-            workspace
-                    .sink()
-                    .report(
-                            DURABLE_STATE,
-                            code,
-                            Sentence.node(host.id()),
-                            action,
-                            Sentence.index(snapshotIndex),
-                            ", but its database is durable only up to ",
-                            Sentence.index(syncedIndex));
+            workspace.sink.report(
+                    DURABLE_STATE,
+                    code,
+                    Sentence.node(host.id()),
+                    action,
+                    Sentence.index(snapshotIndex),
+                    ", but its database is durable only up to ",
+                    Sentence.index(syncedIndex));
         }
     }
 
@@ -296,13 +290,13 @@ public final class DurableNode {
 
     /** Whether the database durably has all commands up to this index. */
     public boolean hasSynced(long index) {
-        return reference.log().lastCommandUpTo(index) <= syncedIndex;
+        return reference.log.lastCommandUpTo(index) <= syncedIndex;
     }
 
     /** As a host does when it has closed a database, and keeps running. */
     public void deleteCheckpoints() {
         try {
-            disk.files().deleteCheckpoints();
+            disk.files.deleteCheckpoints();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -310,7 +304,7 @@ public final class DurableNode {
 
     /** Whether files of one of its own checkpoints exist. */
     public boolean hasCheckpoint() {
-        return Workspace.hasCheckpoint(disk.files());
+        return Workspace.hasCheckpoint(disk.files);
     }
 
     /** Closes the database if it is open, or reports a violation. */
@@ -326,7 +320,7 @@ public final class DurableNode {
     }
 
     private void reportCheckpoint(String code, Object... story) {
-        workspace.sink().report("Checkpoint", code, Sentence.node(host.id()), Sentence.of(story));
+        workspace.sink.report("Checkpoint", code, Sentence.node(host.id()), Sentence.of(story));
     }
 
     private void onNoSpace(String action) {
@@ -349,7 +343,7 @@ public final class DurableNode {
 
         @Override
         public void onCheckpoint(Manifest manifest) {
-            requireVerified(disk.files().checkpoint(manifest.id()), " offers");
+            requireVerified(disk.files.checkpoint(manifest.id()), " offers");
             host.trace("completes a checkpoint of index " + manifest.lastCommand());
         }
 

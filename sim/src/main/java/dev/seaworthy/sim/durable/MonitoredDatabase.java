@@ -34,15 +34,14 @@ final class MonitoredDatabase extends RecordedDatabase {
     private byte[] answerBeforeBatch;
 
     MonitoredDatabase(DurableNode node, ReferenceDatabase reference, Path directory) throws Exception {
-        super(node.factory().open(directory), reference.workspace().code().dump());
+        super(node.factory().open(directory), reference.workspace.code.dump());
         this.node = node;
         this.reference = reference;
         this.directory = directory;
-        workspace = reference.workspace();
-        sink = workspace.sink();
-        name = Sentence.node(node.host().id());
-        checkpoints =
-                new CheckpointOracle(reference, node.factory(), node.host().id());
+        workspace = reference.workspace;
+        sink = workspace.sink;
+        name = Sentence.node(node.host.id());
+        checkpoints = new CheckpointOracle(reference, node.factory(), node.host.id());
     }
 
     long index() {
@@ -83,7 +82,7 @@ final class MonitoredDatabase extends RecordedDatabase {
     }
 
     private void checkSessions(Database database) {
-        Execution right = reference.log().at(index);
+        Execution right = reference.log.at(index);
         if (right != null && !right.digest().equals(database.application().digest())) {
             sink.report(
                     "ExactlyOnce",
@@ -138,7 +137,7 @@ final class MonitoredDatabase extends RecordedDatabase {
     @Override
     public void commit(int slot, byte[] record) throws Exception {
         long last = node.database().lastCommand();
-        if (!node.host().isDurableInLog(last)) {
+        if (!node.host.isDurableInLog(last)) {
             sink.report(
                     DurableNode.DURABLE_STATE,
                     "AHEAD_OF_LOG",
@@ -151,7 +150,7 @@ final class MonitoredDatabase extends RecordedDatabase {
         checkBatch(last);
         checkQueryDuringBatch(last);
         node.beforeCommit();
-        node.host().onCalled(Callback.COMMIT);
+        node.host.onCalled(Callback.COMMIT);
         super.commit(slot, record);
         index = last;
         String difference = reference.differenceAt(index, state());
@@ -163,7 +162,7 @@ final class MonitoredDatabase extends RecordedDatabase {
     }
 
     private void checkBatch(long last) throws Exception {
-        for (Execution right : reference.log().between(index, last)) {
+        for (Execution right : reference.log.between(index, last)) {
             String difference = HandlerCall.difference(takeCalls(right.entry().index()), right.calls());
             if (!difference.isEmpty()) {
                 reportDivergence(right.entry().index(), difference);
@@ -189,7 +188,7 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     /** If this instance's own history is not the cause, then it has inherited data that the dump does not show. */
     private void reportDivergence(long at, String difference) {
-        String code = node.factory().equals(workspace.code().current()) ? "" : " with the old code";
+        String code = node.factory().equals(workspace.code.current()) ? "" : " with the old code";
         Sentence evidence = Sentence.of("at ", Sentence.index(at), ", ", name, code, difference);
         diagnosis
                 .cause()
@@ -204,7 +203,7 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public byte[] query(byte[] query) throws Exception {
-        node.host().onCalled(Callback.QUERY);
+        node.host.onCalled(Callback.QUERY);
         diagnosis.onQuery(query);
         byte[] answer = super.query(query.clone());
         lastQuery = query;
@@ -218,7 +217,7 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public void sync() throws Exception {
-        node.host().onCalled(Callback.SYNC);
+        node.host.onCalled(Callback.SYNC);
         super.sync();
         node.onDatabaseSynced(index);
         checkpoints.checkUnchanged();
@@ -226,13 +225,13 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public CheckpointWriter checkpoint(Path target) throws Exception {
-        if (node.host().failsCheckpoint()) {
+        if (node.host.failsCheckpoint()) {
             throw new InjectedFailure();
         }
-        if (node.host().usableBytes() == 0 && !checkpointsLinkFiles()) {
+        if (node.host.usableBytes() == 0 && !checkpointsLinkFiles()) {
             sink.report("Checkpoint", "WRITTEN_WITHOUT_SPACE", name, " copies its database on a full disk");
         }
-        node.host().onCalled(Callback.CHECKPOINT);
+        node.host.onCalled(Callback.CHECKPOINT);
         long pinnedIndex = index;
         CheckpointWriter writer = super.checkpoint(target);
         if (writer == null) {
@@ -247,10 +246,10 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public void verifyCheckpoint(Path checkpoint) throws Exception {
-        if (node.host().failsCheckpoint()) {
+        if (node.host.failsCheckpoint()) {
             throw new InjectedFailure();
         }
-        node.host().onCalled(Callback.VERIFY_CHECKPOINT);
+        node.host.onCalled(Callback.VERIFY_CHECKPOINT);
         super.verifyCheckpoint(checkpoint);
         node.onVerified(checkpoint);
     }

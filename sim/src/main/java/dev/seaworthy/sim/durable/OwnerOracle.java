@@ -29,13 +29,11 @@ record OwnerOracle(int node, Path folder, Workspace workspace) {
     private void requireOthers(List<String> expected) {
         List<String> found = OWN.othersIn(folder);
         if (!found.equals(expected)) {
-            workspace
-                    .sink()
-                    .report(
-                            "Recovery",
-                            "WRONG_OWNER",
-                            Sentence.node(node),
-                            " finds data of " + found + " beside its database, instead of " + expected);
+            workspace.sink.report(
+                    "Recovery",
+                    "WRONG_OWNER",
+                    Sentence.node(node),
+                    " finds data of " + found + " beside its database, instead of " + expected);
         }
     }
 }

@@ -68,7 +68,7 @@ public final class RecordContract {
 
     /** Records are read only after opening. */
     private static void use(Workspace workspace, Path directory, Use use) throws Exception {
-        DurableStateMachine machine = workspace.code().current().open(directory);
+        DurableStateMachine machine = workspace.code.current().open(directory);
         try {
             use.with(machine);
             machine.sync();
@@ -83,14 +83,14 @@ public final class RecordContract {
             for (int other : SLOTS) {
                 if (other != slot && Arrays.equals(found, record(other, SMALL_BYTES))) {
                     Mistake.RECORD_SLOTS_CONFUSED.report(
-                            workspace.sink(), "readRecord(", slot, ") returns the record of slot ", other);
+                            workspace.sink, "readRecord(", slot, ") returns the record of slot ", other);
                 }
             }
             checkUnchanged(workspace, slot, found, record(slot, SMALL_BYTES));
         }
         if (machine.readRecord(UNUSED_SLOT) != null) {
             Mistake.RECORD_SLOTS_CONFUSED.report(
-                    workspace.sink(), "readRecord(", UNUSED_SLOT, ") is not null, although that slot was never used");
+                    workspace.sink, "readRecord(", UNUSED_SLOT, ") is not null, although that slot was never used");
         }
     }
 
@@ -99,7 +99,7 @@ public final class RecordContract {
         byte[] found = machine.readRecord(slot);
         if (Arrays.equals(found, record(slot, SMALL_BYTES))) {
             Mistake.RECORD_NOT_REPLACED.report(
-                    workspace.sink(), "readRecord(", slot, ") returns the first of two records of that slot");
+                    workspace.sink, "readRecord(", slot, ") returns the first of two records of that slot");
         }
         checkUnchanged(workspace, slot, found, last);
     }
@@ -107,7 +107,7 @@ public final class RecordContract {
     private static void checkUnchanged(Workspace workspace, int slot, byte[] found, byte[] committed) {
         if (!Arrays.equals(found, committed)) {
             Mistake.RECORD_CHANGED.report(
-                    workspace.sink(),
+                    workspace.sink,
                     "after a commit of ",
                     committed.length,
                     " bytes, readRecord(",

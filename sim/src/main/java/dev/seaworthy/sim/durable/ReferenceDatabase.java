@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * command, answers no client's query and never restarts. Not thread safe.
  */
 public final class ReferenceDatabase implements RemainingTimers.Reference {
-    private final Workspace workspace;
-    private final ExecutionLog log;
+    final Workspace workspace;
+    final ExecutionLog log;
     private final int recordBytes;
     private final TreeMap<Long, String> states = new TreeMap<>();
     private ScratchDatabase database;
@@ -35,20 +35,12 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
         this.workspace = workspace;
         this.log = log;
         try {
-            database = new ScratchDatabase(workspace, workspace.code().current(), FileImage.EMPTY);
+            database = new ScratchDatabase(workspace, workspace.code.current(), FileImage.EMPTY);
             states.put(0L, database.machine().state());
             checkIsolation();
         } catch (Exception e) {
             workspace.reportFailure(e, "while two instances were opened, each in an empty directory of its own");
         }
-    }
-
-    Workspace workspace() {
-        return workspace;
-    }
-
-    ExecutionLog log() {
-        return log;
     }
 
     /** Executes the next committed command, or reports a violation. */
@@ -86,7 +78,7 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
             FileImage before = database.files();
             apply(entry);
             if (log.at(entry.index()) != null) {
-                workspace.onCopy(workspace.code().current(), before, twin -> repeat(entry, twin));
+                workspace.onCopy(workspace.code.current(), before, twin -> repeat(entry, twin));
             }
         } catch (Exception e) {
             workspace.reportFailure(e, "while the remaining timers fired");
@@ -99,7 +91,7 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
         if (isBehind || !isRight(found)) {
             (isBehind ? Mistake.SYNC_INCOMPLETE : Mistake.STATE_NOT_STORED)
                     .report(
-                            workspace.sink(),
+                            workspace.sink,
                             "a copy of the files after the last sync() of the run ends at ",
                             Sentence.index(found.index()),
                             differenceAt(entry.index() - 1, found.state()));
@@ -111,12 +103,12 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
         String state = differenceAt(entry.index(), twin.machine().state());
         if (!calls.isEmpty() || !state.isEmpty()) {
             Mistake.NONDETERMINISTIC.report(
-                    workspace.sink(), RemainingTimers.TWIN, calls.isEmpty() ? " reached another state" + state : calls);
+                    workspace.sink, RemainingTimers.TWIN, calls.isEmpty() ? " reached another state" + state : calls);
         }
         twin.reopen();
         if (!isRight(twin.content())) {
             Mistake.STATE_NOT_STORED.report(
-                    workspace.sink(),
+                    workspace.sink,
                     RemainingTimers.TWIN,
                     " had another state after a restart",
                     differenceAt(entry.index(), twin.machine().state()));
@@ -138,7 +130,7 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
         String state = database.machine().state();
         String again = database.machine().state();
         if (!again.equals(state)) {
-            Mistake.QUERY_CHANGED_STATE.report(workspace.sink(), "two dumps in a row differ", difference(again, state));
+            Mistake.QUERY_CHANGED_STATE.report(workspace.sink, "two dumps in a row differ", difference(again, state));
         }
         states.put(index, state);
         if (states.size() == 2 || !hasChanged && !state.equals(stateAt(0))) {
@@ -150,12 +142,12 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
     /** Crashes rarely fall between two transactions of one commit, so each run tears its first change on purpose. */
     private void checkTornCommit(FileImage before, long index) throws Exception {
         ScratchDatabase.Content torn = workspace.onCopy(
-                workspace.code().current(), before.partWayTo(database.files(), 99), ScratchDatabase::content);
+                workspace.code.current(), before.partWayTo(database.files(), 99), ScratchDatabase::content);
         if (!isRight(torn)
-                && isRight(workspace.onCopy(workspace.code().current(), database.files(), ScratchDatabase::content))) {
+                && isRight(workspace.onCopy(workspace.code.current(), database.files(), ScratchDatabase::content))) {
             commitMistake(torn)
                     .report(
-                            workspace.sink(),
+                            workspace.sink,
                             "a crash just before the end of the commit of ",
                             Sentence.index(index),
                             " leaves the records up to ",
@@ -168,12 +160,12 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
     /** Instances that share state would make every later comparison misleading. */
     private void checkIsolation() throws Exception {
         ScratchDatabase.Content fresh =
-                workspace.onCopy(workspace.code().current(), FileImage.EMPTY, ScratchDatabase::content);
+                workspace.onCopy(workspace.code.current(), FileImage.EMPTY, ScratchDatabase::content);
         if (database.hasFilesBesideItsDirectory()) {
-            Mistake.OUTSIDE_DIRECTORY.report(workspace.sink(), "an instance has created files beside its directory");
+            Mistake.OUTSIDE_DIRECTORY.report(workspace.sink, "an instance has created files beside its directory");
         } else if (fresh.index() > 0 || !isRight(fresh)) {
             Mistake.OUTSIDE_DIRECTORY.report(
-                    workspace.sink(), "a new instance in an empty directory has data or records");
+                    workspace.sink, "a new instance in an empty directory has data or records");
         }
     }
 

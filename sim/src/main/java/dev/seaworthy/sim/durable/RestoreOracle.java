@@ -13,7 +13,7 @@ public final class RestoreOracle {
 
     public RestoreOracle(ReferenceDatabase reference) {
         this.reference = reference;
-        workspace = reference.workspace();
+        workspace = reference.workspace;
     }
 
     /** Empty directories, which last until the end of the run. */
@@ -22,12 +22,12 @@ public final class RestoreOracle {
     }
 
     public DurableStateMachine.Factory factory() {
-        return workspace.code().current();
+        return workspace.code.current();
     }
 
     /** Whether the group has executed any command up to this index. */
     public boolean hasCommandUpTo(long index) {
-        return reference.log().lastCommandUpTo(index) > 0;
+        return reference.log.lastCommandUpTo(index) > 0;
     }
 
     /** Checks that the closed database in these files has all commands up to an index. */
@@ -38,17 +38,15 @@ public final class RestoreOracle {
         } catch (Exception e) {
             throw new IOException("the restored database cannot be opened: " + workspace.describe(e), e);
         }
-        if (content.index() < reference.log().lastCommandUpTo(index) || !reference.isRight(content)) {
-            workspace
-                    .sink()
-                    .report(
-                            "Backup",
-                            "WRONG_RESTORE",
-                            "the backup of ",
-                            Sentence.index(index),
-                            " gives a database that ends at ",
-                            Sentence.index(content.index()),
-                            reference.differenceAt(content.index(), content.state()));
+        if (content.index() < reference.log.lastCommandUpTo(index) || !reference.isRight(content)) {
+            workspace.sink.report(
+                    "Backup",
+                    "WRONG_RESTORE",
+                    "the backup of ",
+                    Sentence.index(index),
+                    " gives a database that ends at ",
+                    Sentence.index(content.index()),
+                    reference.differenceAt(content.index(), content.state()));
         }
     }
 }

@@ -33,7 +33,7 @@ final class ScratchDatabase {
     }
 
     private void open() throws Exception {
-        machine = new RecordedDatabase(factory.open(directory), workspace.code().dump());
+        machine = new RecordedDatabase(factory.open(directory), workspace.code.dump());
         database = workspace.readRecords(machine);
     }
 

@@ -42,7 +42,7 @@ final class StateDisk implements StateDirectory.Syncer {
     }
 
     private final Path root;
-    private final StateDirectory files;
+    final StateDirectory files;
     private final Runnable onInstalling;
     private final TreeSet<Path> syncedIncoming = new TreeSet<>();
     private final List<State> installSteps = new ArrayList<>();
@@ -56,10 +56,6 @@ final class StateDisk implements StateDirectory.Syncer {
         this.root = root;
         this.onInstalling = onInstalling;
         files = new StateDirectory(root, this);
-    }
-
-    StateDirectory files() {
-        return files;
     }
 
     State state() {

@@ -24,10 +24,10 @@ public final class Workspace implements AutoCloseable {
 
     private static final String PREFIX = "seaworthy-sim-";
 
-    private final ApplicationCode.Durable code;
+    final ApplicationCode.Durable code;
     private final ApplicationLimits applicationLimits;
     private final DurableLimits limits;
-    private final ViolationSink sink;
+    final ViolationSink sink;
     private final Path root;
     private final CommandPrefix prefix;
     private int directories;
@@ -62,14 +62,6 @@ public final class Workspace implements AutoCloseable {
     /** Whether a member has files of a checkpoint of its own. */
     public static boolean hasCheckpoint(StateDirectory files) {
         return !FileImage.children(files.checkpoint(0).getParent()).isEmpty();
-    }
-
-    ApplicationCode.Durable code() {
-        return code;
-    }
-
-    ViolationSink sink() {
-        return sink;
     }
 
     /** A new path, which has its parent to itself. */

@@ -39,7 +39,7 @@ final class CallMonitor implements AttemptMonitor {
 
     CallMonitor(HostCluster cluster, int node, GroupGhost group, ClientOperation operation, long minIndex) {
         this.cluster = cluster;
-        World world = cluster.world();
+        World world = cluster.world;
         this.node = node;
         this.group = group;
         this.operation = operation;

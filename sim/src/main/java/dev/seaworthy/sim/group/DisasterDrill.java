@@ -72,7 +72,7 @@ final class DisasterDrill implements DrillOperator.Disaster {
 
     DisasterDrill(HostCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         oracle = new DrillOracle(cluster);
         limits = new RecoveryLimitsOracle(world);
         groupIds = cluster.spec.options().groupsPerHostMax() > 1 ? List.of(1L, 2L) : List.of(1L);

@@ -56,15 +56,14 @@ final class DrillObserver implements HostObserver {
 
     @Override
     public void onHalted(ReplicaId id, HaltCode code, String evidence) {
-        cluster.world()
-                .report(
-                        DrillOracle.DISASTER,
-                        "REPLICA_HALTED",
-                        Sentence.node(process.machine.id),
-                        " halts group ",
-                        id.groupId(),
-                        ": ",
-                        evidence);
+        cluster.world.report(
+                DrillOracle.DISASTER,
+                "REPLICA_HALTED",
+                Sentence.node(process.machine.id),
+                " halts group ",
+                id.groupId(),
+                ": ",
+                evidence);
     }
 
     @Override

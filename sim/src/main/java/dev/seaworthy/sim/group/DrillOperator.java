@@ -79,7 +79,7 @@ final class DrillOperator implements Operator, AutoCloseable {
         this.disaster = disaster;
         this.cluster = cluster;
         this.hosts = hosts;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /** The newest placement that any host knows; empty if none knows the group. */

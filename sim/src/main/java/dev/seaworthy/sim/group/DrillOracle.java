@@ -93,7 +93,7 @@ final class DrillOracle {
 
     DrillOracle(HostCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     HostPorts ports(HostProcess process, HostStorage storage) {

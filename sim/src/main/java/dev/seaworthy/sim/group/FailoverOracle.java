@@ -31,7 +31,7 @@ final class FailoverOracle {
     FailoverOracle(HostCluster cluster, GroupGhost group) {
         this.cluster = cluster;
         this.group = group;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /** Called after each check of the model of service. */

@@ -36,7 +36,7 @@ final class GroupBackupOracle {
 
     GroupBackupOracle(HostCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /** Takes a backup of the store on disk, if there is one. The cluster must be at rest. */

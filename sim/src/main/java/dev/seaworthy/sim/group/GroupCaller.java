@@ -50,7 +50,7 @@ final class GroupCaller {
     /** @param sharedPercent how likely it uses the client that other callers, of any group, use too */
     GroupCaller(HostCluster cluster, GroupGhost group, int sharedPercent) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.group = group;
         int id = group.history.addClient();
         script = cluster.subject.script(id, WORKLOAD, group.history.random);

@@ -55,13 +55,13 @@ final class GroupDisaster implements DrillOperator.Disaster {
         this.cluster = cluster;
         this.original = original;
         this.draws = draws;
-        world = cluster.world();
+        world = cluster.world;
         operator = new DrillOperator(cluster, survivors, this);
     }
 
     /** The other repairs assume that no further data is lost, and subscribers that no event is. */
     static boolean isPossible(HostCluster cluster, GroupGhost group) {
-        Scenario scenario = cluster.world().scenario();
+        Scenario scenario = cluster.world.scenario();
         return group != null
                 && cluster.subject instanceof StoreSubject
                 && scenario.voters() > 2

@@ -135,7 +135,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         previous = cluster.groups.get(id);
         firstReplicaId = previous == null ? 0 : founders.voters().get(0).diskId();
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         states = new SeenStates(world.isTraced());
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];

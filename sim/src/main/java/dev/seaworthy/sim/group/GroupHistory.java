@@ -100,7 +100,7 @@ final class GroupHistory {
 
     GroupHistory(HostCluster cluster, GroupGhost group) {
         this.cluster = cluster;
-        World world = cluster.world();
+        World world = cluster.world;
         this.group = group;
         events = new PublishedEvents(group);
         specification = cluster.subject.specification(group);
@@ -197,8 +197,7 @@ final class GroupHistory {
     /** An application has executed a command for the first time. */
     void onExecuted(Execution execution) {
         LogEntry entry = execution.entry();
-        upgradedNanos =
-                execution.view().version() > view.version() ? cluster.world().now() : upgradedNanos;
+        upgradedNanos = execution.view().version() > view.version() ? cluster.world.now() : upgradedNanos;
         view = execution.view();
         // The entries that fire the remaining timers may have the ids of proposals that were never committed.
         if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit) {
@@ -208,12 +207,12 @@ final class GroupHistory {
             if (call.timerId() != null) {
                 onTimer(entry, cluster.subject.timerOperation(call.timerId(), timers++));
             }
-            cluster.world().probes().onCalled(call.callback());
+            cluster.world.probes().onCalled(call.callback());
 
             specification.called(call);
             for (HandlerCall.Event event : call.events()) {
                 events.add(event.topic(), HandlerCall.bytes(event.payload()));
-                publishedNanos.add(cluster.world().now());
+                publishedNanos.add(cluster.world.now());
                 scripts.forEach(it -> it.onEvent(event.topic(), HandlerCall.bytes(event.payload())));
             }
         }

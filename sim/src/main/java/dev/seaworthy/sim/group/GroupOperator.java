@@ -76,7 +76,7 @@ final class GroupOperator {
 
     GroupOperator(HostCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         repairs = world.draws(RandomStream.OPERATOR, 0, 0);
         reports = new OperatorReports(cluster, wanted);
         hosts = new HostOperator(cluster, wanted, reports);

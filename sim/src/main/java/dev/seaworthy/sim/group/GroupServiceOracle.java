@@ -39,7 +39,7 @@ final class GroupServiceOracle implements ReplicaSet {
     GroupServiceOracle(HostCluster cluster, GroupGhost group) {
         this.cluster = cluster;
         this.group = group;
-        world = cluster.world();
+        world = cluster.world;
         model = new ServiceModel(world, this);
         failover = new FailoverOracle(cluster, group);
     }

@@ -36,7 +36,7 @@ final class GroupSubscriber {
         this.group = group;
         this.draws = draws;
         this.done = done;
-        world = cluster.world();
+        world = cluster.world;
         events = group.history.events;
         client = new SimGroupClient(cluster.clients, 0);
         id = group.history.addClient();

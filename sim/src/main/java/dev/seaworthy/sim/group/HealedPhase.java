@@ -30,7 +30,7 @@ final class HealedPhase {
 
     HealedPhase(HostCluster cluster, GroupOperator operator, StepRunner steps) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.operator = operator;
         this.steps = steps;
         convergence = new ConvergenceOracle(world, cluster);

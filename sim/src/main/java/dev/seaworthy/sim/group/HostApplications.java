@@ -27,7 +27,7 @@ final class HostApplications implements GroupApplication.Factory {
 
     HostApplications(HostCluster cluster, SimHost machine) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.machine = machine;
     }
 

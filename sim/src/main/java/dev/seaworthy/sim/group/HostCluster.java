@@ -67,7 +67,7 @@ public final class HostCluster implements Cluster, ServedHosts {
     /** The instance of the client library that callers of all groups share. */
     final SimGroupClient sharedClient;
 
-    private final World world;
+    final World world;
     private final Scenario scenario;
     private final StepRunner steps;
     private final HealedPhase healed;
@@ -101,10 +101,6 @@ public final class HostCluster implements Cluster, ServedHosts {
         GroupOperator operator = new GroupOperator(this);
         steps = new StepRunner(this, operator);
         healed = new HealedPhase(this, operator, steps);
-    }
-
-    World world() {
-        return world;
     }
 
     @Override

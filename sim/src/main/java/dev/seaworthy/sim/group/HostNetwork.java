@@ -35,7 +35,7 @@ final class HostNetwork implements BundleTransport {
 
     HostNetwork(HostCluster cluster, HostProcess process) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
 
         from = process.machine.id;
     }

@@ -45,7 +45,7 @@ final class HostOperator {
     /** @param wanted a view of the hosts that the cluster is to have */
     HostOperator(HostCluster cluster, SortedSet<Long> wanted, OperatorReports reports) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.wanted = wanted;
         this.reports = reports;
         listed = world.initialConfiguration();

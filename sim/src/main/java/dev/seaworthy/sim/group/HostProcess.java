@@ -89,7 +89,7 @@ final class HostProcess implements HostObserver {
 
     HostProcess(HostCluster cluster, SimHost machine, int number) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.machine = machine;
         this.number = number;
         heardNanos = world.now();

@@ -25,7 +25,7 @@ final class HostShutdown {
 
     HostShutdown(HostCluster cluster, HostProcess process, long downNanos) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.process = process;
         this.downNanos = downNanos;
     }

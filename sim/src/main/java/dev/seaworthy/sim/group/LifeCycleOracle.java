@@ -53,7 +53,7 @@ final class LifeCycleOracle {
 
     LifeCycleOracle(HostCluster cluster, SharedDisk disk) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.disk = disk;
         host = Sentence.node(disk.member.nodeId());
         present = disk.registered();

@@ -93,7 +93,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     ReplicaMonitor(HostCluster cluster, HostProcess process, ReplicaId id) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.process = process;
         this.id = id;
         node = process.machine.id;

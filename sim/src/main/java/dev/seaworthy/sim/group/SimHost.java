@@ -61,7 +61,7 @@ final class SimHost implements Node {
 
     SimHost(HostCluster cluster, int id, Configuration hosts) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.id = id;
         draws = world.draws(RandomStream.CRASH, id, 0);
         hardware = world.machine(id);

@@ -28,7 +28,7 @@ final class SimWorkers implements StorageWorkers {
 
     SimWorkers(HostCluster cluster, HostProcess process, int number) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.process = process;
         machine = process.machine;
         marks = new MarkOracle(

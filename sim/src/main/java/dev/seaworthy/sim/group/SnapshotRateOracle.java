@@ -38,7 +38,7 @@ final class SnapshotRateOracle {
 
     SnapshotRateOracle(HostCluster cluster, int node) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.node = node;
         sentNanos = world.now();
         Limits limits = cluster.spec.limits();

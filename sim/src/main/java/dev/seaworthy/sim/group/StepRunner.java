@@ -44,7 +44,7 @@ final class StepRunner {
 
     StepRunner(HostCluster cluster, GroupOperator operator) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.operator = operator;
     }
 

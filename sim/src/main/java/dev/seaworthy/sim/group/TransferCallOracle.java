@@ -21,7 +21,7 @@ final class TransferCallOracle {
 
     /** @param target 0 for any voter */
     TransferCallOracle(HostCluster cluster, GroupGhost group, int node, long target) {
-        world = cluster.world();
+        world = cluster.world;
         this.group = group;
         this.node = node;
         arrivedNanos = world.now();

@@ -36,10 +36,10 @@ import java.util.List;
 final class ApplicationDriver {
     private final World world;
     private final MemberCluster cluster;
-    private final ApplicationCode code;
-    private final ApplicationLimits limits;
-    private final DurableLimits durableLimits;
-    private final ExecutionLog log = new ExecutionLog(this::onFirstExecution);
+    final ApplicationCode code;
+    final ApplicationLimits limits;
+    final DurableLimits durableLimits;
+    final ExecutionLog log = new ExecutionLog(this::onFirstExecution);
     private final List<NodeApplication> nodes = new ArrayList<>();
     private Clients clients;
 
@@ -58,7 +58,7 @@ final class ApplicationDriver {
 
     ApplicationDriver(MemberCluster cluster, ApplicationCode code) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.code = code;
         DrawSequence draws = new DrawSequence(world.draws(), RandomStream.DATABASE, 0, 0);
         long unitNanos = world.scenario().progressUnitNanos();
@@ -70,7 +70,7 @@ final class ApplicationDriver {
                 draws.logUniform(unitNanos / 2, 4 * unitNanos));
         int batchCommands = (int) draws.logUniform(1, 64);
         int batchBytes = (int) draws.logUniform(50, 10_000);
-        boolean hasFullBatches = cluster.service().needsFullBatches();
+        boolean hasFullBatches = cluster.service.needsFullBatches();
         durableLimits = new DurableLimits(
                 hasFullBatches ? DurableLimits.DEFAULT.batchCommandsMax() : batchCommands,
                 hasFullBatches ? DurableLimits.DEFAULT.batchBytesMax() : batchBytes,
@@ -88,11 +88,7 @@ final class ApplicationDriver {
             workspace = new Workspace(durable, prefix(), limits, durableLimits, world);
             reference = new ReferenceDatabase(workspace, log, RecordContract.recordBytesOf(world.scenario()));
         }
-        cluster.nodes().forEach(node -> nodes.add(new NodeApplication(node, cluster, reference)));
-    }
-
-    ApplicationCode code() {
-        return code;
+        cluster.nodes.forEach(node -> nodes.add(new NodeApplication(node, cluster, reference)));
     }
 
     /** Whether clients reach it through the server core. */
@@ -112,20 +108,8 @@ final class ApplicationDriver {
                 : null;
     }
 
-    ApplicationLimits limits() {
-        return limits;
-    }
-
-    DurableLimits durableLimits() {
-        return durableLimits;
-    }
-
     NodeApplication node(int id) {
         return nodes.get(id - 1);
-    }
-
-    ExecutionLog log() {
-        return log;
     }
 
     /** Whether the run is ending, so that no more timers fire. */
@@ -136,10 +120,8 @@ final class ApplicationDriver {
     /** A node's commit index has advanced. The reference executes each command before any node does. */
     void onCommitted(int node) {
         executingNode = node;
-        while (reference != null
-                && world.violation() == null
-                && referenceIndex < cluster.oracles().committedIndex()) {
-            LogEntry entry = commandOf(cluster.oracles().committedEntry(++referenceIndex));
+        while (reference != null && world.violation() == null && referenceIndex < cluster.oracles.committedIndex()) {
+            LogEntry entry = commandOf(cluster.oracles.committedEntry(++referenceIndex));
             if (entry != null) {
                 reference.apply(entry);
             }
@@ -155,7 +137,7 @@ final class ApplicationDriver {
     private void onFirstExecution(Execution execution) {
         LogEntry entry = execution.entry();
         if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit submit
-                && !cluster.malformedCommands().onCommitted(submit.sessionCommand())
+                && !cluster.malformedCommands.onCommitted(submit.sessionCommand())
                 && !execution.calls().isEmpty()) {
             new FirstExecutions(cluster, cluster.node(executingNode))
                     .onSessionCommand(
@@ -167,14 +149,13 @@ final class ApplicationDriver {
             if (call.timerId() != null) {
                 progressNanos = hasTimerToFire() ? world.now() : progressNanos;
                 node(executingNode).trace("fires the timer " + call.timerId() + " at index " + entry.index());
-                cluster.recorder()
-                        .timerFired(
-                                entry.index(),
-                                entry.timeNanos(),
-                                number -> cluster.subject().timerOperation(call.timerId(), number));
+                cluster.history.timerFired(
+                        entry.index(),
+                        entry.timeNanos(),
+                        number -> cluster.subject.timerOperation(call.timerId(), number));
             }
             world.probes().onCalled(call.callback());
-            cluster.recorder().specification().called(call);
+            cluster.history.specification().called(call);
             call.events().forEach(event -> clients.onEvent(event.topic(), HandlerCall.bytes(event.payload())));
         }
     }
@@ -186,7 +167,7 @@ final class ApplicationDriver {
                 || !(ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Upgrade upgrade)) {
             return;
         }
-        for (SimNode node : cluster.nodes()) {
+        for (SimNode node : cluster.nodes) {
             if (!node.application().runsPreviousCode()
                     || node.application().hosted().supportedVersion() >= upgrade.version()) {
                 continue;
@@ -195,24 +176,24 @@ final class ApplicationDriver {
                 world.report(
                         "Capability",
                         "EARLY_UPGRADE",
-                        Sentence.node(leader.id()),
+                        Sentence.node(leader.id),
                         " raises the application's version while ",
-                        Sentence.node(node.id()),
+                        Sentence.node(node.id),
                         " runs the previous one");
             }
-            world.schedule(world.now(), EventKind.SERVER_TASK, node.id(), 0, () -> upgradeNow(node));
+            world.schedule(world.now(), EventKind.SERVER_TASK, node.id, 0, () -> upgradeNow(node));
         }
     }
 
     private void upgradeNow(SimNode node) {
         boolean wasUp = node.isUp();
-        world.disturbances().begin(node.id());
+        world.disturbances().begin(node.id);
         node.kill();
         node.upgrade();
         if (wasUp) {
             node.start();
         }
-        world.disturbances().end(node.id());
+        world.disturbances().end(node.id);
     }
 
     /**
@@ -220,11 +201,11 @@ final class ApplicationDriver {
      * complete.
      */
     boolean finish() {
-        long committedIndex = cluster.oracles().committedIndex();
-        if (horizonNanos < 0 || !cluster.operatorDriver().operator.isDone()) {
+        long committedIndex = cluster.oracles.committedIndex();
+        if (horizonNanos < 0 || !cluster.operatorDriver.operator.isDone()) {
             long clusterNanos = committedIndex == 0
                     ? 0
-                    : cluster.oracles().committedEntry(committedIndex).timeNanos();
+                    : cluster.oracles.committedEntry(committedIndex).timeNanos();
             horizonNanos = clusterNanos + 2 * world.scenario().progressUnitNanos();
             progressNanos = world.now();
         } else if (!stopped) {
@@ -239,14 +220,14 @@ final class ApplicationDriver {
 
     /** See {@link RemainingTimers}. */
     void fireRemainingTimers() {
-        long lastIndex = cluster.oracles().committedIndex();
+        long lastIndex = cluster.oracles.committedIndex();
         if (reference != null) {
-            RemainingTimers.fire(log, lastIndex, reference, cluster.recorder().specification()::repeatQueries);
+            RemainingTimers.fire(log, lastIndex, reference, cluster.history.specification()::repeatQueries);
         } else if (log.view().timers().size() > 0) {
             ReferenceMachine machine =
-                    new ReferenceMachine(() -> cluster.subject().stateMachine(world.probes()), limits, log, world);
+                    new ReferenceMachine(() -> cluster.subject.stateMachine(world.probes()), limits, log, world);
             log.between(0, lastIndex).forEach(execution -> machine.execute(execution.entry()));
-            RemainingTimers.fire(log, lastIndex, machine, cluster.recorder().specification()::repeatQueries);
+            RemainingTimers.fire(log, lastIndex, machine, cluster.history.specification()::repeatQueries);
         }
     }
 
@@ -256,12 +237,11 @@ final class ApplicationDriver {
     }
 
     private boolean canUpgrade() {
-        long present = cluster.nodes().stream()
-                .filter(node -> cluster.oracles().isMember(node.id()))
+        long present = cluster.nodes.stream()
+                .filter(node -> cluster.oracles.isMember(node.id))
                 .count();
         return log.view().version() < node(1).hosted().supportedVersion()
-                && present
-                        == cluster.oracles().committedConfiguration().members().size();
+                && present == cluster.oracles.committedConfiguration().members().size();
     }
 
     /** Called while the cluster is otherwise at rest. */

@@ -28,12 +28,12 @@ import java.util.function.Function;
 /** Production's server core around a user's state machine in one process, as in a {@code RaftServer}. */
 final class ApplicationServer implements ServerObserver {
     private final World world;
-    private final ServerCore core;
+    final ServerCore core;
 
     ApplicationServer(
             World world, SimNode node, int incarnation, Function<StateMachine, Optional<DigestChecker>> digests) {
         this.world = world;
-        DrawSequence draws = world.draws(RandomStream.SERVER, node.id(), incarnation);
+        DrawSequence draws = world.draws(RandomStream.SERVER, node.id, incarnation);
         ServerOptions options = new ServerOptions(
                 LibraryClient.CLUSTER_ID,
                 draws.between(1, Long.MAX_VALUE),
@@ -50,10 +50,6 @@ final class ApplicationServer implements ServerObserver {
         CompositeStateMachine machine =
                 new CompositeStateMachine(records -> {}, node.application().hosted());
         core = new ServerCore(options, machine, ports, digests.apply(machine));
-    }
-
-    ServerCore core() {
-        return core;
     }
 
     /** Submits a client's request as a call. */

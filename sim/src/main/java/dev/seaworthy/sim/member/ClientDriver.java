@@ -30,22 +30,18 @@ final class ClientDriver implements ClientWorld {
 
     private final World world;
     private final MemberCluster cluster;
-    private final Clients clients;
+    final Clients clients;
 
     ClientDriver(MemberCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
-        clients = new Clients(world.scenario(), cluster.subject(), world.draws(), this, cluster.recorder());
-    }
-
-    Clients clients() {
-        return clients;
+        world = cluster.world;
+        clients = new Clients(world.scenario(), cluster.subject, world.draws(), this, cluster.history);
     }
 
     @Override
     public void send(int node, ClientRequest request) {
         if (request.kind() == ClientRequest.Kind.READ) {
-            cluster.oracles().readInvoked(request.client(), request.operation());
+            cluster.oracles.readInvoked(request.client(), request.operation());
         }
         // Requests travel over connections, which never duplicate them.
         int from = endpoint(request.client());
@@ -82,9 +78,9 @@ final class ClientDriver implements ClientWorld {
         boolean leftOut = world.faults().isActive(FaultKind.IDLE)
                 || operation.isWrite() && world.faults().isActive(FaultKind.READ_ONLY)
                 || operation.version()
-                        > (cluster.application() == null
+                        > (cluster.application == null
                                 ? 1
-                                : cluster.application().log().view().version());
+                                : cluster.application.log.view().version());
         if (leftOut) {
             world.emit(() -> new ClientEvent.OperationLeftOut(operation.client(), operation.number()));
         }
@@ -115,16 +111,16 @@ final class ClientDriver implements ClientWorld {
                 request.client(),
                 request.operation(),
                 request.attempt(),
-                node.id(),
+                node.id,
                 request.kind() == ClientRequest.Kind.READ));
         Pending pending = new Pending(asked(node, request.kind()), new RequestOracle(cluster, node, request));
         if (request.kind() == ClientRequest.Kind.READ && node.isLeader()) {
-            cluster.onEvent(TriggerEvent.READ_STARTED, node.id());
+            cluster.onEvent(TriggerEvent.READ_STARTED, node.id);
         }
-        if (node.process().applicationServer() != null) {
+        if (node.process().applicationServer != null) {
             call(node, request, pending);
         } else if (request.kind() == ClientRequest.Kind.PROPOSAL) {
-            cluster.proposals().proposed(request);
+            cluster.proposals.proposed(request);
             node.replica().propose(request.body(), outcome -> answer(node, request, pending, outcome));
         } else if (request.kind() == ClientRequest.Kind.READ) {
             node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
@@ -136,13 +132,13 @@ final class ClientDriver implements ClientWorld {
     }
 
     private void call(SimNode node, ClientRequest request, Pending pending) {
-        node.process().applicationServer().submit(request, reply -> {
+        node.process().applicationServer.submit(request, reply -> {
             if (reply.kind() == ClientReply.Kind.ANSWERED && request.kind() != ClientRequest.Kind.PROPOSAL) {
                 answer(node, request, pending, new ReadOutcome.Answered(reply.index(), reply.result()));
             } else {
                 pending.outcome().answered();
                 if (reply.kind() == ClientReply.Kind.ANSWERED) {
-                    cluster.oracles().acknowledged(reply.index(), termOf(request, reply.index()));
+                    cluster.oracles.acknowledged(reply.index(), termOf(request, reply.index()));
                 }
                 reply(node, request, pending, reply);
             }
@@ -151,9 +147,9 @@ final class ClientDriver implements ClientWorld {
 
     /** A server names only the index. Returns 0 unless the request is committed there. */
     private long termOf(ClientRequest request, long index) {
-        LogEntry entry = index < 1 || index > cluster.oracles().committedIndex()
+        LogEntry entry = index < 1 || index > cluster.oracles.committedIndex()
                 ? null
-                : cluster.application().commandOf(cluster.oracles().committedEntry(index));
+                : cluster.application.commandOf(cluster.oracles.committedEntry(index));
         return entry != null
                         && Arrays.equals(StampedCommand.decode(entry.payload()).command(), request.body())
                 ? entry.term()
@@ -161,13 +157,13 @@ final class ClientDriver implements ClientWorld {
     }
 
     private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {
-        if (node.process().applicationServer() != null) {
-            return world.outcomes().asked(node.id(), "a call", world.now());
+        if (node.process().applicationServer != null) {
+            return world.outcomes().asked(node.id, "a call", world.now());
         }
         return switch (kind) {
-            case READ -> world.outcomes().read(node.id(), world.now());
-            case LOCAL_READ -> world.outcomes().asked(node.id(), "a local read", world.now());
-            case PROPOSAL -> world.outcomes().asked(node.id(), "a proposal", world.now());
+            case READ -> world.outcomes().read(node.id, world.now());
+            case LOCAL_READ -> world.outcomes().asked(node.id, "a local read", world.now());
+            case PROPOSAL -> world.outcomes().asked(node.id, "a proposal", world.now());
         };
     }
 
@@ -192,21 +188,20 @@ final class ClientDriver implements ClientWorld {
     private void notifyServed(SimNode node, ClientRequest request, long appliedIndex) {
         if (request.kind() == ClientRequest.Kind.LOCAL_READ) {
             StateDigest state = node.process().stateDigest();
-            world.states().state(appliedIndex, node.process().machine()::describe);
-            cluster.oracles().localReadServed(node.id(), request.minIndex(), appliedIndex, state.high(), state.low());
+            world.states().state(appliedIndex, node.process().machine::describe);
+            cluster.oracles.localReadServed(node.id, request.minIndex(), appliedIndex, state.high(), state.low());
             return;
         }
-        cluster.oracles().readServed(node.id(), request.client(), request.operation(), appliedIndex);
+        cluster.oracles.readServed(node.id, request.client(), request.operation(), appliedIndex);
         if (node.isLeader() && node.core().holdsLease()) {
-            cluster.onEvent(TriggerEvent.LEASE_READ, node.id());
+            cluster.onEvent(TriggerEvent.LEASE_READ, node.id);
         }
     }
 
     private void answer(SimNode node, ClientRequest request, Pending pending, ProposalOutcome outcome) {
         pending.outcome().answered();
         if (outcome instanceof ProposalOutcome.Committed committed) {
-            cluster.oracles()
-                    .acknowledged(committed.id().index(), committed.id().term());
+            cluster.oracles.acknowledged(committed.id().index(), committed.id().term());
         }
         reply(node, request, pending, ClientReply.of(request, outcome));
     }
@@ -219,13 +214,13 @@ final class ClientDriver implements ClientWorld {
     private void reply(SimNode node, ClientRequest request, Pending pending, ClientReply reply) {
         pending.service().onReply(reply);
         int copies = world.network()
-                .route(world.now(), node.id(), endpoint(request.client()), identity(request), REQUEST_BYTES);
+                .route(world.now(), node.id, endpoint(request.client()), identity(request), REQUEST_BYTES);
         if (world.isTraced()) {
             world.emit(new ClientEvent.AnswerSent(
                     request.client(),
                     request.operation(),
                     request.attempt(),
-                    node.id(),
+                    node.id,
                     reply.kind() == ClientReply.Kind.ANSWERED,
                     ReplyFormatter.of(request, reply),
                     arrivesNanos(copies)));
@@ -235,8 +230,8 @@ final class ClientDriver implements ClientWorld {
                     world.network().deliveryNanos(i),
                     EventKind.REPLY,
                     request.client(),
-                    node.id(),
-                    () -> onReply(request.client(), node.id(), reply));
+                    node.id,
+                    () -> onReply(request.client(), node.id, reply));
         }
     }
 

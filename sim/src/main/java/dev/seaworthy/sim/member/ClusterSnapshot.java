@@ -15,7 +15,7 @@ record ClusterSnapshot(World world, MemberCluster cluster, Clients simulated) im
 
     @Override
     public int leader() {
-        return cluster.oracles().leader();
+        return cluster.oracles.leader();
     }
 
     @Override
@@ -25,38 +25,36 @@ record ClusterSnapshot(World world, MemberCluster cluster, Clients simulated) im
 
     @Override
     public long waitsSince(int client) {
-        return cluster.served() == null
+        return cluster.served == null
                 ? simulated.client(client).waitsSince()
-                : cluster.served().clients().waitsSince(client);
+                : cluster.served.clients.waitsSince(client);
     }
 
     @Override
     public boolean clientsDone() {
-        return cluster.served() == null
-                ? simulated.areDone()
-                        && (cluster.application() == null
-                                || cluster.application().finish())
-                : cluster.served().finishClients();
+        return cluster.served == null
+                ? simulated.areDone() && (cluster.application == null || cluster.application.finish())
+                : cluster.served.finishClients();
     }
 
     @Override
     public boolean mustRest(int node) {
-        return cluster.oracles().isMember(node);
+        return cluster.oracles.isMember(node);
     }
 
     @Override
     public long operatorWaitsSince() {
-        return cluster.operatorDriver().operator.waitsSince();
+        return cluster.operatorDriver.operator.waitsSince();
     }
 
     @Override
     public boolean operatorDone() {
-        return cluster.operatorDriver().operator.isDone();
+        return cluster.operatorDriver.operator.isDone();
     }
 
     @Override
     public long committedIndex() {
-        return cluster.oracles().committedIndex();
+        return cluster.oracles.committedIndex();
     }
 
     @Override
@@ -65,11 +63,11 @@ record ClusterSnapshot(World world, MemberCluster cluster, Clients simulated) im
         return new LivenessOracle.NodeState(
                 node.appliedIndex(),
                 node.isUp() && node.core().isHalted(),
-                cluster.oracles().isRecovering(id),
+                cluster.oracles.isRecovering(id),
                 world.outcomes().oldestPendingRequest(id),
-                cluster.oracles().logEntries(id),
+                cluster.oracles.logEntries(id),
                 world.machine(id).heldBudget(),
-                node.storage().blobs().count());
+                node.storage.blobs().count());
     }
 
     @Override

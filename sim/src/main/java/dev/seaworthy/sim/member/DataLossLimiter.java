@@ -15,14 +15,13 @@ record DataLossLimiter(MemberCluster cluster) {
 
     /** Whether the member may lose data now. */
     boolean allows(Member victim) {
-        long committed = cluster.oracles().committedConfigurationIndex();
-        List<MembershipChange> asked =
-                new ArrayList<>(cluster.operatorDriver().operator.asked());
-        if (cluster.served() != null) {
-            asked.addAll(cluster.served().asked());
+        long committed = cluster.oracles.committedConfigurationIndex();
+        List<MembershipChange> asked = new ArrayList<>(cluster.operatorDriver.operator.asked());
+        if (cluster.served != null) {
+            asked.addAll(cluster.served.asked());
         }
-        return areSafe(cluster.oracles().committedConfiguration(), victim)
-                && cluster.nodes().stream()
+        return areSafe(cluster.oracles.committedConfiguration(), victim)
+                && cluster.nodes.stream()
                         .allMatch(it -> it.configurationIndex() < committed || areSafe(it.configuration(), victim))
                 && asked.stream().allMatch(it -> it.expectedIndex() < committed || areSafe(it.target(), victim));
     }
@@ -30,9 +29,7 @@ record DataLossLimiter(MemberCluster cluster) {
     /** Whether a member's disk is gone, or has lost entries that it has not recovered yet. */
     boolean hasLost(Member member) {
         SimNode node = cluster.node((int) member.nodeId());
-        return !node.member().equals(member)
-                || node.isRecovering()
-                || cluster.oracles().wasRolledBack(node.id());
+        return !node.member().equals(member) || node.isRecovering() || cluster.oracles.wasRolledBack(node.id);
     }
 
     private boolean areSafe(Configuration configuration, Member victim) {

@@ -83,7 +83,7 @@ final class DiskCorruptionInjector {
     DiskCorruptionInjector(SimNode node, MemberCluster cluster) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /**
@@ -99,7 +99,7 @@ final class DiskCorruptionInjector {
             return;
         }
         // Short suffixes are more likely than long ones.
-        long count = world.draws().logUniform(1, last - first + 1, RandomStream.DAMAGE, node.id(), cause, SUFFIX);
+        long count = world.draws().logUniform(1, last - first + 1, RandomStream.DAMAGE, node.id, cause, SUFFIX);
         long from = firstLostWith(last - count + 1);
         Loss loss = from > storage().acknowledgedIndex() || from > storage().markedIndex()
                 ? Loss.UNMARKED_SUFFIX
@@ -107,10 +107,10 @@ final class DiskCorruptionInjector {
         if (mayLeaveNoTrace(loss)) {
             return;
         }
-        world.emit(() -> new DiskEvent.EntriesLost(node.id(), from, last, 0));
+        world.emit(() -> new DiskEvent.EntriesLost(node.id, from, last, 0));
         losesFrom(from, loss);
         storage().loseFrom(from);
-        cluster.oracles().onDurable(node.id());
+        cluster.oracles.onDurable(node.id);
     }
 
     /**
@@ -121,7 +121,7 @@ final class DiskCorruptionInjector {
         List<Integer> places = disk().inTheMidst(KeyLayout.logStartKey());
         if (!places.isEmpty()) {
             int place = places.get((int) below(places.size(), cause, WHERE));
-            world.emit(() -> new DiskEvent.BatchLost(node.id()));
+            world.emit(() -> new DiskEvent.BatchLost(node.id));
             List<byte[]> changed = disk().loseUnsynced(place);
             node.powerDownKeepingAll();
             // Nothing is lost if later batches have replaced all that this one wrote to the log.
@@ -129,17 +129,17 @@ final class DiskCorruptionInjector {
                 // It is unknown here which entries the later batches depend on, so the whole log may be affected.
                 losesFrom(storage().firstIndex(), Loss.OTHER);
             }
-            cluster.oracles().onDurable(node.id());
+            cluster.oracles.onDurable(node.id);
             return;
         }
         node.powerDown();
         List<byte[]> headers = headers();
         if (headers.size() > 1 && below(HOLES_PER_LOST_HEADER, cause, WHAT) == 0 && !mayLeaveNoTrace(Loss.HEADER)) {
             byte[] key = headers.get((int) below(headers.size(), cause, WHERE));
-            world.emit(() -> new DiskEvent.HeaderLost(node.id()));
+            world.emit(() -> new DiskEvent.HeaderLost(node.id));
             losesFrom(storage().firstIndex(), Loss.HEADER);
             disk().erase(key, Arrays.copyOf(key, key.length + 1));
-            cluster.oracles().onDurable(node.id());
+            cluster.oracles.onDurable(node.id);
             return;
         }
         long first = storage().firstIndex();
@@ -148,17 +148,17 @@ final class DiskCorruptionInjector {
             return;
         }
         long from = firstLostWith(first + below(last - first, cause, WHERE));
-        long count = world.draws().logUniform(1, last - from, RandomStream.DAMAGE, node.id(), cause, COUNT);
+        long count = world.draws().logUniform(1, last - from, RandomStream.DAMAGE, node.id, cause, COUNT);
         if (world.scenario().disk().store() != null
                 && disk().keys(KeyLayout.entryKey(from), KeyLayout.entryKey(from + count))
                         .isEmpty()) {
             // These entries are only a part of one pack.
             return;
         }
-        world.emit(() -> new DiskEvent.EntriesLost(node.id(), from, from + count - 1, last));
+        world.emit(() -> new DiskEvent.EntriesLost(node.id, from, from + count - 1, last));
         losesFrom(cutAt(from), Loss.OTHER);
         disk().erase(KeyLayout.entryKey(from), KeyLayout.entryKey(from + count));
-        cluster.oracles().onDurable(node.id());
+        cluster.oracles.onDurable(node.id);
     }
 
     /** Whether there is damage that no process has seen yet. */
@@ -168,16 +168,16 @@ final class DiskCorruptionInjector {
 
     /** The power may fail during a start that finds a loss. The next one may find none, but must still recover. */
     void interruptStart(int incarnation) {
-        DrawSequence draws = world.draws(RandomStream.CRASH, -node.id(), incarnation);
+        DrawSequence draws = world.draws(RandomStream.CRASH, -node.id, incarnation);
         if (losses.isEmpty()
                 || disk().files().hasDamagedBlock()
-                || world.faults().suffers(node.id(), FaultKind::liesInWait)
+                || world.faults().suffers(node.id, FaultKind::liesInWait)
                 || !draws.percent(INTERRUPTED_START_PERCENT)) {
             return;
         }
         disk().failAfter(draws.below(WRITES_OF_START_MAX));
         String unused = storage().refusal();
-        world.machine(node.id()).failPower(incarnation);
+        world.machine(node.id).failPower(incarnation);
         mustRecover = true;
         doubtful = true;
         losses.clear();
@@ -187,10 +187,7 @@ final class DiskCorruptionInjector {
     void checkVerdict(Verdict verdict, Restored restored) {
         if (mustRecover && !restored.hardState().recovering()) {
             world.report(
-                    "Recovery",
-                    "CUT_UNNOTICED",
-                    node(node.id()),
-                    " lost the end of its log file, but does not recover");
+                    "Recovery", "CUT_UNNOTICED", node(node.id), " lost the end of its log file, but does not recover");
         }
         boolean damaged = verdict instanceof Verdict.Damaged;
         boolean lost = !losses.isEmpty();
@@ -198,7 +195,7 @@ final class DiskCorruptionInjector {
             world.report(
                     "Recovery",
                     "WRONG_VERDICT",
-                    node(node.id()),
+                    node(node.id),
                     lost ? " lost entries" : " lost nothing",
                     ", but judges its disk ",
                     verdict);
@@ -226,7 +223,7 @@ final class DiskCorruptionInjector {
 
     /** The disk may have lost entries from {@code index} (inclusive) on. */
     private void losesFrom(long index, Loss loss) {
-        cluster.oracles().onLost(node.id(), index);
+        cluster.oracles.onLost(node.id, index);
         losses.add(loss);
     }
 
@@ -271,7 +268,7 @@ final class DiskCorruptionInjector {
         } else {
             rotOneCopy(cause);
         }
-        cluster.oracles().onDurable(node.id());
+        cluster.oracles.onDurable(node.id);
     }
 
     private void rotFile(int cause) {
@@ -285,7 +282,7 @@ final class DiskCorruptionInjector {
             return;
         }
         long batches =
-                world.draws().logUniform(1, files.batchesInLogFile(), RandomStream.DAMAGE, node.id(), cause, COUNT);
+                world.draws().logUniform(1, files.batchesInLogFile(), RandomStream.DAMAGE, node.id, cause, COUNT);
         emitBitRot("the log file, " + batches + " batches before its end");
         cutLogFile((int) batches, /* evident= */ true);
     }
@@ -293,7 +290,7 @@ final class DiskCorruptionInjector {
     /** See {@link LevelDbModel#cutLogFile}. */
     void cutLogFile(int batches, boolean evident) {
         long acknowledged = Math.min(storage().acknowledgedIndex(), storage().lastIndex());
-        cluster.oracles().onDamaged(node.id());
+        cluster.oracles.onDamaged(node.id);
         disk().files().cutLogFile(batches, evident);
         doubtful = true;
         mustRecover |= storage().durable().lastIndex() < acknowledged;
@@ -382,7 +379,7 @@ final class DiskCorruptionInjector {
             if (refusal == null) {
                 world.report("Recovery", "ROT_UNNOTICED", node.place(), " starts from a disk with ", what);
             } else {
-                world.emit(() -> new MachineEvent.StartRefused(node.id(), refusal));
+                world.emit(() -> new MachineEvent.StartRefused(node.id, refusal));
             }
         });
     }
@@ -409,22 +406,22 @@ final class DiskCorruptionInjector {
     }
 
     private long below(long bound, int cause, int what) {
-        return world.draws().below(bound, RandomStream.DAMAGE, node.id(), cause, what);
+        return world.draws().below(bound, RandomStream.DAMAGE, node.id, cause, what);
     }
 
     private void emitBitRot(String what) {
-        world.emit(() -> new DiskEvent.Rotted(node.id(), what));
+        world.emit(() -> new DiskEvent.Rotted(node.id, what));
     }
 
     private NodeStorage storage() {
-        return node.storage();
+        return node.storage;
     }
 
     private SimDisk disk() {
-        return node.storage().disk();
+        return node.storage.disk();
     }
 
     private SimBlobs blobs() {
-        return node.storage().blobs();
+        return node.storage.blobs();
     }
 }

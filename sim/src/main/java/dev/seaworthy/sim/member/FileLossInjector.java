@@ -44,7 +44,7 @@ final class FileLossInjector {
         for (Slot slot : Slot.values()) {
             slots.put(slot, disk().durableValue(slot));
         }
-        restoreSnapshots = node.storage().blobs().backUp();
+        restoreSnapshots = node.storage.blobs().backUp();
         unjudged = false;
     }
 
@@ -73,9 +73,7 @@ final class FileLossInjector {
         int batches =
                 world.scenario().disk().store() == null ? 0 : disk().files().batchesInLogFile();
         // The loss of batches without a durable mark leaves no evidence.
-        if (hasCopy
-                && batches > 1
-                && node.storage().markedIndex() == node.storage().lastIndex()) {
+        if (hasCopy && batches > 1 && node.storage.markedIndex() == node.storage.lastIndex()) {
             trace("log", true);
             damage.cutLogFile((int) draws.logUniform(2, batches), /* evident= */ false);
         } else {
@@ -87,9 +85,7 @@ final class FileLossInjector {
     private void loseHardState(boolean hasCopy, DrawSequence draws) {
         HardStateRecord old = HardStateCopies.newest(slots.get(Slot.HARD_STATE_A), slots.get(Slot.HARD_STATE_B));
         if (draws.percent(50)
-                && (!hasCopy
-                        || old.state().term()
-                                < node.storage().durable().termAt(node.storage().lastIndex()))) {
+                && (!hasCopy || old.state().term() < node.storage.durable().termAt(node.storage.lastIndex()))) {
             damage.requireRefusal(
                     trace("hard state", hasCopy), () -> replace(hasCopy, Slot.HARD_STATE_A, Slot.HARD_STATE_B));
         } else if (Arrays.equals(disk().durableValue(Slot.HARD_STATE_A), disk().durableValue(Slot.HARD_STATE_B))) {
@@ -113,12 +109,12 @@ final class FileLossInjector {
 
     private void loseSnapshots(boolean hasCopy) {
         String what = trace("snapshots", hasCopy);
-        LogStart start = node.storage().durable().start();
+        LogStart start = node.storage.durable().start();
         int neededBytes = durableBytes(start);
         if (hasCopy) {
             restoreSnapshots.run();
         } else {
-            node.storage().blobs().loseAll();
+            node.storage.blobs().loseAll();
         }
         // The copy may have a torn file of the same name.
         if (start != null && (durableBytes(start) < 0 || durableBytes(start) < neededBytes)) {
@@ -129,15 +125,15 @@ final class FileLossInjector {
     /** The size of the snapshot that the log begins after; -1 if there is none. */
     private int durableBytes(LogStart start) {
         String name = start == null ? null : SnapshotArchive.nameOf(start.snapshot());
-        return name != null && node.storage().blobs().isDurable(name)
-                ? node.storage().blobs().size(name)
+        return name != null && node.storage.blobs().isDurable(name)
+                ? node.storage.blobs().size(name)
                 : -1;
     }
 
     private void loseDatabase(DrawSequence draws) {
-        DurableNode database = node.application().database();
+        DurableNode database = node.application().database;
         database.loseFiles(draws);
-        LogStart start = node.storage().durable().start();
+        LogStart start = node.storage.durable().start();
         if (start != null && !database.hasSynced(start.snapshot().last().index())) {
             node.requireRefusalOfDatabase();
         }
@@ -145,11 +141,11 @@ final class FileLossInjector {
 
     private String trace(String files, boolean hasCopy) {
         String what = (hasCopy ? "an older copy of its " : "no ") + files;
-        world.emit(() -> new MachineEvent.ApplicationStep(node.id(), "is left with " + what));
+        world.emit(() -> new MachineEvent.ApplicationStep(node.id, "is left with " + what));
         return what;
     }
 
     private SimDisk disk() {
-        return node.storage().disk();
+        return node.storage.disk();
     }
 }

@@ -33,11 +33,11 @@ final class LogDevice {
     LogDevice(SimNode node, MemberCluster cluster, DurableLogStore store, long foundIndex) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.store = store;
-        storage = node.storage();
+        storage = node.storage;
         acknowledgedIndex = foundIndex;
-        reads = new LogReadOracle(node.id(), world.scenario().nodes(), cluster.judgesCauses() ? world : ignored -> {});
+        reads = new LogReadOracle(node.id, world.scenario().nodes(), cluster.judgesCauses() ? world : ignored -> {});
     }
 
     long acknowledgedIndex() {
@@ -47,7 +47,7 @@ final class LogDevice {
     void onSubmitted(StorageBatch batch) {
         reads.written(node.core().configuration().members());
         if (world.isTraced()) {
-            world.emit(StoredEntries.submitted(node.id(), batch, cluster.recorder()::describe));
+            world.emit(StoredEntries.submitted(node.id, batch, cluster.history::describe));
         }
     }
 
@@ -66,7 +66,7 @@ final class LogDevice {
     }
 
     List<LogEntry> read(long firstIndex, long lastIndex) {
-        if (storage.errors().failsRead()) {
+        if (storage.errors.failsRead()) {
             storage.disk().failNextRead(true);
         }
         return store.read(firstIndex, lastIndex);
@@ -79,7 +79,7 @@ final class LogDevice {
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException | AssertionError brokenContract) {
-            world.emit(() -> new DiskEvent.BatchRefused(node.id(), batch.ioSeq()));
+            world.emit(() -> new DiskEvent.BatchRefused(node.id, batch.ioSeq()));
             throw brokenContract;
         }
     }
@@ -92,26 +92,26 @@ final class LogDevice {
         long identity = (long) batch.entries().size() << 1 | (batch.hardState() == null ? 0 : 1);
         long written = storage.disk().written();
         long ioSeq = batch.ioSeq();
-        cluster.onEvent(TriggerEvent.SYNC_STARTED, node.id());
+        cluster.onEvent(TriggerEvent.SYNC_STARTED, node.id);
         storage.work().sync(identity, () -> {
             storage.disk().syncThrough(written);
             if (!batch.entries().isEmpty()) {
                 acknowledgedIndex =
                         batch.entries().get(batch.entries().size() - 1).index();
             }
-            cluster.oracles().onDurable(node.id());
+            cluster.oracles.onDurable(node.id);
             if (world.isTraced()) {
                 world.emit(
-                        StoredEntries.synced(node.id(), ioSeq, storage.durable().hardState()));
+                        StoredEntries.synced(node.id, ioSeq, storage.durable().hardState()));
             }
-            node.monitor().synced(submittedNanos);
+            node.monitor.synced(submittedNanos);
             onDurable.run();
-            cluster.onEvent(TriggerEvent.SYNC_DONE, node.id());
+            cluster.onEvent(TriggerEvent.SYNC_DONE, node.id);
         });
     }
 
     void report(DiskCondition condition) {
-        world.emit(() -> new DiskEvent.Step(node.id(), "notices that its disk is " + condition.name()));
+        world.emit(() -> new DiskEvent.Step(node.id, "notices that its disk is " + condition.name()));
         node.replica().diskCondition(condition);
     }
 }

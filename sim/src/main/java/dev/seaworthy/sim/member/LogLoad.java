@@ -13,20 +13,20 @@ final class LogLoad {
 
     LogLoad(MemberCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
-        seen = cluster.service().monitor();
+        world = cluster.world;
+        seen = cluster.service.monitor();
     }
 
     /** When a log last had so many pending writes that it may have refused more; negative if none ever had. */
     long fullNanos() {
-        cluster.nodes().forEach(this::check);
+        cluster.nodes.forEach(this::check);
         return fullNanos;
     }
 
     /** Called before and after each turn of a process. */
     void check(SimNode node) {
         if (node.isUp()
-                && seen.leaderOf(node.id()) == node.id()
+                && seen.leaderOf(node.id) == node.id
                 && (isQueueFull(node) || isWindowFull(node) || isBacklogFull(node))) {
             fullNanos = world.now();
         }
@@ -35,18 +35,18 @@ final class LogLoad {
     /** A busy disk takes entries again when half of its queue is free. */
     private boolean isQueueFull(SimNode node) {
         Integer batchesMax = world.scenario().disk().queueBatchesMax();
-        return batchesMax != null && node.storage().log().pendingWrites() > batchesMax / 2;
+        return batchesMax != null && node.storage.log().pendingWrites() > batchesMax / 2;
     }
 
     /** The next command may exceed a limit of this size all by itself. */
     private boolean isWindowFull(SimNode node) {
         return world.scenario().limits().uncommittedBytesMax() < Limits.DEFAULT.uncommittedBytesMax()
-                && seen.lastIndex(node.id()) > seen.appliedIndex(node.id());
+                && seen.lastIndex(node.id) > seen.appliedIndex(node.id);
     }
 
     private boolean isBacklogFull(SimNode node) {
         return node.hasDatabase()
-                && seen.lastIndex(node.id()) - seen.appliedIndex(node.id())
-                        >= cluster.application().durableLimits().backlogEntriesMax();
+                && seen.lastIndex(node.id) - seen.appliedIndex(node.id)
+                        >= cluster.application.durableLimits.backlogEntriesMax();
     }
 }

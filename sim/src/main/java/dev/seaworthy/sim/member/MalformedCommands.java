@@ -36,7 +36,7 @@ final class MalformedCommands {
 
     MalformedCommands(MemberCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /** A command is applied for the first time. Returns whether it is one of the malformed ones. */
@@ -44,7 +44,7 @@ final class MalformedCommands {
         if (contains(command)) {
             return true;
         }
-        if (cluster.served() == null || command[0] != APPLICATION) {
+        if (cluster.served == null || command[0] != APPLICATION) {
             committed.add(command);
         }
         return false;
@@ -56,9 +56,9 @@ final class MalformedCommands {
 
     /** Proposes a few at the leader, if there is one. */
     void propose(int faultId) {
-        int leader = cluster.oracles().leader();
+        int leader = cluster.oracles.leader();
         // Without sessions or a server, the bytes would reach a user's state machine, whose format is unknown.
-        boolean formatIsKnown = cluster.served() != null || world.scenario().sessions() != null;
+        boolean formatIsKnown = cluster.served != null || world.scenario().sessions() != null;
         if (leader == 0 || !cluster.node(leader).isUp() || committed.isEmpty() || !formatIsKnown) {
             return;
         }
@@ -69,9 +69,9 @@ final class MalformedCommands {
             if (isMalformed(command)) {
                 proposed++;
                 malformed.add(ByteBuffer.wrap(command));
-                byte[] payload = cluster.application() == null
+                byte[] payload = cluster.application == null
                         ? command
-                        : cluster.application().prefix().add(command);
+                        : cluster.application.prefix().add(command);
                 cluster.node(leader).replica().propose(payload, outcome -> check(command, outcome));
             }
         }
@@ -106,7 +106,7 @@ final class MalformedCommands {
     }
 
     private byte[] reencoded(byte[] command) {
-        if (cluster.served() == null) {
+        if (cluster.served == null) {
             return SessionCommand.decode(command).encode();
         }
         return command[0] == MemberCodec.FIRST_BYTE
@@ -126,7 +126,7 @@ final class MalformedCommands {
     }
 
     private boolean isRejection(byte[] command, byte[] result) {
-        if (cluster.served() == null) {
+        if (cluster.served == null) {
             return SessionReply.decode(result).status() == SessionReply.Status.MALFORMED;
         } else if (command[0] == MemberCodec.FIRST_BYTE) {
             return MemberCodec.decodeAnswer(result) == null;

@@ -58,22 +58,32 @@ import java.util.function.LongConsumer;
 public final class MemberCluster implements Cluster {
     private static final long CHECK_INTERVAL_NANOS = 20_000_000;
 
-    private final World world;
+    final World world;
     private final Scenario scenario;
-    private final Subject subject;
-    private final BackingStoreFactory backingStores;
-    private final Configuration founders;
-    private final Oracles oracles;
-    private final HistoryRecorder history;
-    private final Proposals proposals;
-    private final MalformedCommands malformedCommands;
-    private final ServiceModel service;
+
+    /** The subject of the test. */
+    final Subject subject;
+
+    /** The real stores behind the disks. */
+    final BackingStoreFactory backingStores;
+
+    final Configuration founders;
+    final Oracles oracles;
+    final HistoryRecorder history;
+    final Proposals proposals;
+    final MalformedCommands malformedCommands;
+    final ServiceModel service;
     private final StatusMonitor status;
-    private final LogLoad logLoad;
-    private final OperatorDriver operatorDriver;
-    private final ServedCluster served;
-    private final ApplicationDriver application;
-    private final List<SimNode> nodes = new ArrayList<>();
+    final LogLoad logLoad;
+    final OperatorDriver operatorDriver;
+
+    /** The servers and their clients; null if clients drive the replicas directly. */
+    final ServedCluster served;
+
+    /** Null for the store in memory, and for a plain state machine without a server. */
+    final ApplicationDriver application;
+
+    final List<SimNode> nodes = new ArrayList<>();
     private final ArrayDeque<MemberDisaster.Frame> recentFrames = new ArrayDeque<>();
     private final Clients clients;
     private final LivenessOracle liveness;
@@ -102,10 +112,10 @@ public final class MemberCluster implements Cluster {
         disaster = cause;
         frames = lost.frames;
         earlierElections = lost.oracles.elections();
-        earlierOperations = lost.served.clients().operations();
+        earlierOperations = lost.served.clients.operations();
         states = lost.states == null ? null : lost.states.forCluster(this);
-        nodes.forEach(node -> node.continueAfter(lost.node(node.id())));
-        served.clients().continueAfter(lost.served.clients());
+        nodes.forEach(node -> node.continueAfter(lost.node(node.id)));
+        served.clients.continueAfter(lost.served.clients);
     }
 
     private MemberCluster(
@@ -141,7 +151,7 @@ public final class MemberCluster implements Cluster {
             nodes.add(new SimNode(members.apply(id), this));
             node(id).format(founders.contains(node(id).member()) ? founders : Configuration.NONE);
         }
-        clients = new ClientDriver(this).clients();
+        clients = new ClientDriver(this).clients;
         liveness = new LivenessOracle(
                 new LivenessOracle.Bounds(
                         scenario.nodes(),
@@ -192,7 +202,7 @@ public final class MemberCluster implements Cluster {
         if (served == null) {
             clients.start(0);
         } else {
-            served.clients().start();
+            served.clients.start();
         }
         world.checkAfter(scenario.healNanos() - world.now(), this::checkSettled);
         status.checkRecovering();
@@ -208,10 +218,6 @@ public final class MemberCluster implements Cluster {
 
     Optional<MemberDisaster> disaster() {
         return Optional.ofNullable(disaster);
-    }
-
-    Configuration founders() {
-        return founders;
     }
 
     private void checkPeriodically() {
@@ -263,7 +269,7 @@ public final class MemberCluster implements Cluster {
 
     @Override
     public void onHealed() {
-        nodes.forEach(node -> node.storage().disk().files().restoreTable());
+        nodes.forEach(node -> node.storage.disk().files().restoreTable());
         operatorDriver.operator.heal(world.now());
     }
 
@@ -330,9 +336,7 @@ public final class MemberCluster implements Cluster {
         return new Counts(
                 earlierElections + oracles.elections(),
                 oracles.committedIndex(),
-                served == null
-                        ? judgement.operations()
-                        : earlierOperations + served.clients().operations(),
+                served == null ? judgement.operations() : earlierOperations + served.clients.operations(),
                 judgement.unknownOperations(),
                 world.faults().counts());
     }
@@ -342,21 +346,9 @@ public final class MemberCluster implements Cluster {
         return history.history();
     }
 
-    HistoryRecorder recorder() {
-        return history;
-    }
-
-    World world() {
-        return world;
-    }
-
     @Override
     public SimNode node(int id) {
         return nodes.get(id - 1);
-    }
-
-    List<SimNode> nodes() {
-        return nodes;
     }
 
     /**
@@ -382,38 +374,8 @@ public final class MemberCluster implements Cluster {
                 Objects.requireNonNullElse(spec.snapshotLogBytesMax(), 0L));
     }
 
-    /** The subject of the test. */
-    Subject subject() {
-        return subject;
-    }
-
-    /** The real stores behind the disks. */
-    BackingStoreFactory backingStores() {
-        return backingStores;
-    }
-
-    Oracles oracles() {
-        return oracles;
-    }
-
-    Proposals proposals() {
-        return proposals;
-    }
-
-    MalformedCommands malformedCommands() {
-        return malformedCommands;
-    }
-
     MemberProcesses processes() {
         return new MemberProcesses(world, this);
-    }
-
-    ServiceModel service() {
-        return service;
-    }
-
-    LogLoad logLoad() {
-        return logLoad;
     }
 
     /** Whether causes are judged. A scenario that expects harm runs on past the broken rule that leads to it. */
@@ -426,20 +388,6 @@ public final class MemberCluster implements Cluster {
     /** The same for a cause whose property also names harm. */
     boolean judgesCause(FailureSignature cause) {
         return judgesCauses() || cause.equals(scenario.expect());
-    }
-
-    OperatorDriver operatorDriver() {
-        return operatorDriver;
-    }
-
-    /** The servers and their clients; null if clients drive the replicas directly. */
-    ServedCluster served() {
-        return served;
-    }
-
-    /** Null for the store in memory, and for a plain state machine without a server. */
-    ApplicationDriver application() {
-        return application;
     }
 
     /** An event has happened at a node; it may trigger faults and actions. */
@@ -472,17 +420,17 @@ public final class MemberCluster implements Cluster {
 
         @Override
         public HardState hardState(int node) {
-            return node(node).storage().durable().hardState();
+            return node(node).storage.durable().hardState();
         }
 
         @Override
         public LogStart start(int node) {
-            return node(node).storage().durable().start();
+            return node(node).storage.durable().start();
         }
 
         @Override
         public long termAt(int node, long index) {
-            return node(node).storage().durable().termAt(index);
+            return node(node).storage.durable().termAt(index);
         }
     }
 }

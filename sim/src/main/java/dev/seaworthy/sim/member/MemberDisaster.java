@@ -61,7 +61,7 @@ final class MemberDisaster {
     MemberDisaster(MemberCluster old, MembershipAction action) {
         this.old = old;
         this.action = action;
-        world = old.world();
+        world = old.world;
         draws = world.draws(RandomStream.OPERATOR, action.id(), 0);
         revisionBump = draws.percent(30) ? REVISION_BUMP : 0;
     }
@@ -71,13 +71,12 @@ final class MemberDisaster {
         if (world.now() >= world.scenario().healNanos()) {
             return;
         }
-        List<SimNode> survivors =
-                old.nodes().stream().filter(this::hasUsableLog).toList();
+        List<SimNode> survivors = old.nodes.stream().filter(this::hasUsableLog).toList();
         if (action.kind() == ActionKind.RECOVER && !survivors.isEmpty()) {
             SimNode survivor = draws.oneOf(survivors);
             loseCluster("recover " + survivor.place() + " as a new cluster");
             read(survivor);
-            found(List.of((long) survivor.id()));
+            found(List.of((long) survivor.id));
         } else if (data != null) {
             loseCluster("restore the backup of index " + log.size());
             found(LongStream.rangeClosed(1, draws.between(1, world.scenario().voters()))
@@ -85,7 +84,7 @@ final class MemberDisaster {
                     .toList());
         } else {
             if (action.kind() == ActionKind.RESTORE) {
-                old.served().clients().perform(action, 0);
+                old.served.clients.perform(action, 0);
             }
             world.after(draws.between(1, 2 * world.timeoutNanos()), this::attempt);
         }
@@ -93,17 +92,17 @@ final class MemberDisaster {
 
     /** Damaged files, and a database that is ahead of its log, are left to the sweeps of the real file formats. */
     private boolean hasUsableLog(SimNode node) {
-        long needed = node.isUp() ? Math.max(1, node.process().server().lastCommandOfDatabase()) : 0;
+        long needed = node.isUp() ? Math.max(1, node.process().server.lastCommandOfDatabase()) : 0;
         return node.isUp()
-                && !node.storage().disk().files().hasDamagedBlock()
-                && !node.storage().disk().hasFlippedBits()
-                && needed <= old.oracles().committedIndex()
-                && old.oracles()
+                && !node.storage.disk().files().hasDamagedBlock()
+                && !node.storage.disk().hasFlippedBits()
+                && needed <= old.oracles.committedIndex()
+                && old.oracles
                         .ghost()
                         .holds(
-                                node.id(),
+                                node.id,
                                 needed,
-                                old.oracles().committedEntry(needed).term());
+                                old.oracles.committedEntry(needed).term());
     }
 
     void onBackup(MaintenanceRequest.Captured backup) {
@@ -113,33 +112,32 @@ final class MemberDisaster {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            LongStream.rangeClosed(1, backup.last().index())
-                    .forEach(it -> log.add(old.oracles().committedEntry(it)));
+            LongStream.rangeClosed(1, backup.last().index()).forEach(it -> log.add(old.oracles.committedEntry(it)));
         }
     }
 
     private void loseCluster(String remedy) {
-        old.nodes().forEach(SimNode::crash);
+        old.nodes.forEach(SimNode::crash);
         world.abandonCluster();
         world.emit(() -> new OperatorEvent.ActionBegun(action.id(), remedy, "the cluster is lost"));
     }
 
     private void read(SimNode survivor) {
-        StoredLog stored = survivor.storage().durable();
+        StoredLog stored = survivor.storage.durable();
         long last = stored.lastIndex();
-        EntryTree tree = old.oracles().ghost().tree();
+        EntryTree tree = old.oracles.ghost().tree();
         long term = last == stored.base() ? stored.start().base().term() : stored.termAt(last);
         for (int id = tree.find(last, term); id != EntryTree.NONE; id = tree.predecessor(id)) {
             log.add(0, tree.entry(id));
         }
-        Optional<Path> database = Optional.ofNullable(old.served().databases())
-                .map(it -> it.filesOf(survivor.id()).current());
+        Optional<Path> database = Optional.ofNullable(old.served.databases())
+                .map(it -> it.filesOf(survivor.id).current());
         try {
-            data = FounderData.ofSurvivor(old.served(), survivor.storage().readOffline(database), revisionBump);
+            data = FounderData.ofSurvivor(old.served, survivor.storage.readOffline(database), revisionBump);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        world.machine(survivor.id()).endProcess();
+        world.machine(survivor.id).endProcess();
     }
 
     private void found(List<Long> nodeIds) {
@@ -179,23 +177,22 @@ final class MemberDisaster {
 
     /** Informs the oracles of the new cluster, and writes the founders' disks. */
     private void install(MemberCluster cluster) {
-        InheritedLog inherited = new InheritedLog(cluster.served(), data);
-        log.forEach(entry -> inherited.add(entry, old.malformedCommands().contains(entry.payload())));
-        cluster.oracles().onInherited((int) founders.voters().get(0).nodeId(), inherited.finish(), inherited.digest());
+        InheritedLog inherited = new InheritedLog(cluster.served, data);
+        log.forEach(entry -> inherited.add(entry, old.malformedCommands.contains(entry.payload())));
+        cluster.oracles.onInherited((int) founders.voters().get(0).nodeId(), inherited.finish(), inherited.digest());
         for (Member founder : founders.voters()) {
             int node = (int) founder.nodeId();
-            cluster.oracles().ghost().roster().assign(node, founder);
+            cluster.oracles.ghost().roster().assign(node, founder);
             cluster.node(node)
-                    .storage()
+                    .storage
                     .writeOffline(archive -> FoundingState.save(
                             data.state(),
                             data.last(),
                             founders,
                             (last, nanos, index, members, view) ->
                                     inherited.checkTime(archive.save(last, nanos, index, members, view))));
-            if (cluster.served().databases() != null) {
-                data.database()
-                        .writeTo(cluster.served().databases().filesOf(node).current());
+            if (cluster.served.databases() != null) {
+                data.database().writeTo(cluster.served.databases().filesOf(node).current());
             }
         }
     }

@@ -25,7 +25,7 @@ import java.util.List;
 record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet, Processes {
     @Override
     public Oracles oracles() {
-        return cluster.oracles();
+        return cluster.oracles;
     }
 
     @Override
@@ -48,7 +48,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
         int capabilities = cluster.node(node).capabilities();
         return runsNewestRelease(node)
                 || MachineSpec.canServe(capabilities)
-                        && cluster.nodes().stream()
+                        && cluster.nodes.stream()
                                 .filter(SimNode::isUp)
                                 .allMatch(it -> Capabilities.have(
                                         capabilities, it.process().requiredCapabilities()));
@@ -56,13 +56,12 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public boolean hasDatabase(int node) {
-        return cluster.node(node).hasDatabase()
-                || cluster.served() != null && cluster.served().databases() != null;
+        return cluster.node(node).hasDatabase() || cluster.served != null && cluster.served.databases() != null;
     }
 
     @Override
     public boolean suffersFromFullDisk(int node) {
-        return cluster.node(node).storage().usableBytes() < Long.MAX_VALUE;
+        return cluster.node(node).storage.usableBytes() < Long.MAX_VALUE;
     }
 
     @Override
@@ -100,13 +99,13 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public List<ServiceModel> groups() {
-        return List.of(cluster.service());
+        return List.of(cluster.service);
     }
 
     /** After many elections, a leader waits longer for its first commit. Until then, the probe's read fails. */
     @Override
     public long heardNanos(int node) {
-        ServiceMonitor seen = cluster.service().monitor();
+        ServiceMonitor seen = cluster.service.monitor();
         boolean awaitsFirstCommit = seen.leaderOf(node) == node
                 && (seen.appliedIndex(node) == 0
                         || oracles().committedEntry(seen.appliedIndex(node)).term()
@@ -114,28 +113,28 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
         return awaitsFirstCommit
                         || seen.configuration(node).isQuorum(cluster.node(node).member()::equals)
                 ? world.now()
-                : cluster.node(node).monitor().heardNanos();
+                : cluster.node(node).monitor.heardNanos();
     }
 
     @Override
     public boolean isWriting(int node) {
-        return cluster.node(node).storage().log().pendingWrites() > 0;
+        return cluster.node(node).storage.log().pendingWrites() > 0;
     }
 
     @Override
     public boolean mustServe(int node, boolean wasReady) {
         SimNode member = cluster.node(node);
         // The first read after a start takes as long as any call.
-        long readNanos = wasReady ? 0 : cluster.service().callNanos();
+        long readNanos = wasReady ? 0 : cluster.service.callNanos();
         // Under a load that saturates it, a sound disk is rightly reported as stalled.
-        return cluster.service().excuse(node, world.now() - readNanos) == null
-                && member.storage().log().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
+        return cluster.service.excuse(node, world.now() - readNanos) == null
+                && member.storage.log().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
                 && !isDueForPromotion(node, oracles().committedConfiguration(), Long.MAX_VALUE);
     }
 
     @Override
     public boolean awaitsPromotion(int node) {
-        ServiceMonitor seen = cluster.service().monitor();
+        ServiceMonitor seen = cluster.service.monitor();
         return isDueForPromotion(node, seen.configuration(node), seen.appliedIndex(node));
     }
 
@@ -145,9 +144,9 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
      */
     private boolean isDueForPromotion(int node, Configuration configuration, long index) {
         Member member = cluster.node(node).member();
-        return cluster.served() != null
+        return cluster.served != null
                 && configuration.learners().contains(member)
-                && cluster.served().oracles().log().at(index).members().promotionOf(member) == Promotion.PENDING;
+                && cluster.served.oracles().log().at(index).members().promotionOf(member) == Promotion.PENDING;
     }
 
     @Override
@@ -162,11 +161,11 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public long firstIndex(int node) {
-        return cluster.node(node).storage().firstIndex();
+        return cluster.node(node).storage.firstIndex();
     }
 
     @Override
     public long compactableIndex(int node) {
-        return cluster.service().monitor().appliedIndex(node) - MemberCluster.logEntriesMax(world.scenario());
+        return cluster.service.monitor().appliedIndex(node) - MemberCluster.logEntriesMax(world.scenario());
     }
 }

@@ -48,7 +48,7 @@ final class NodeApplication implements NodeHost {
     private final ApplicationDriver driver;
 
     /** Null for a state in memory. */
-    private final DurableNode database;
+    final DurableNode database;
 
     private final Map<StateWorkers.Lane, Long> steps = new TreeMap<>();
     private boolean previousCode;
@@ -64,9 +64,9 @@ final class NodeApplication implements NodeHost {
     NodeApplication(SimNode node, MemberCluster cluster, ReferenceDatabase reference) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
-        driver = cluster.application();
-        previousCode = driver.code().upgrades();
+        world = cluster.world;
+        driver = cluster.application;
+        previousCode = driver.code.upgrades();
         database = reference == null ? null : new DurableNode(this, reference);
     }
 
@@ -77,12 +77,12 @@ final class NodeApplication implements NodeHost {
             return new MonitoredMachine(hosted, node.place(), world);
         }
         StateMachine machine = previousCode
-                ? ((ApplicationCode.InMemory) driver.code()).previous().get()
-                : cluster.subject().stateMachine(world.probes());
+                ? ((ApplicationCode.InMemory) driver.code).previous().get()
+                : cluster.subject.stateMachine(world.probes());
         MonitoredMachine monitored =
                 new MonitoredMachine(machine, node.place(), world).reportingCallsTo(this::onCalled);
-        recorded = new RecordedMachine(machine, monitored, driver.code().upgrades());
-        hosted = new ApplicationStateMachine(recorded, driver.limits());
+        recorded = new RecordedMachine(machine, monitored, driver.code.upgrades());
+        hosted = new ApplicationStateMachine(recorded, driver.limits);
         return monitored;
     }
 
@@ -103,11 +103,6 @@ final class NodeApplication implements NodeHost {
                         ? each
                         : new StoppableExtension(each, driver::isStopped))
                 .toList();
-    }
-
-    /** Null for a state in memory. */
-    DurableNode database() {
-        return database;
     }
 
     boolean runsPreviousCode() {
@@ -146,7 +141,7 @@ final class NodeApplication implements NodeHost {
                     new Execution(
                             entry, result, recorded.takeCalls(entry.index()), hosted.view(), state, previousCode));
         }
-        Execution first = driver.log().at(entry.index());
+        Execution first = driver.log.at(entry.index());
         return result.length == 0 && first != null ? first.result() : result;
     }
 
@@ -174,7 +169,7 @@ final class NodeApplication implements NodeHost {
 
     @Override
     public int id() {
-        return node.id();
+        return node.id;
     }
 
     @Override
@@ -189,7 +184,7 @@ final class NodeApplication implements NodeHost {
                         steps.merge(lane, 1L, Long::sum),
                         lane.name().hashCode());
         // Only a fault may delay a job beyond the bounds on progress.
-        node.storage()
+        node.storage
                 .work()
                 .after(
                         1 + Math.min(nanos, world.scenario().limits().electionTimeoutMinNanos() / 3),
@@ -203,16 +198,16 @@ final class NodeApplication implements NodeHost {
 
     @Override
     public boolean isDurableInLog(long index) {
-        StoredLog log = node.storage().durable();
-        return index <= cluster.oracles().committedIndex()
+        StoredLog log = node.storage.durable();
+        return index <= cluster.oracles.committedIndex()
                 && (index <= log.base()
                         || log.termAt(index)
-                                == cluster.oracles().committedEntry(index).term());
+                                == cluster.oracles.committedEntry(index).term());
     }
 
     @Override
     public boolean failsCheckpoint() {
-        boolean fails = node.storage().blobs().lacksDescriptors();
+        boolean fails = node.storage.blobs().lacksDescriptors();
         if (fails) {
             onCheckpointPostponed();
         }
@@ -229,14 +224,14 @@ final class NodeApplication implements NodeHost {
 
     @Override
     public SpaceBudget spaceBudget() {
-        SpaceBudget budget = new SpaceBudget(node.storage()::usableBytes, StorageLimits.DEFAULT);
+        SpaceBudget budget = new SpaceBudget(node.storage::usableBytes, StorageLimits.DEFAULT);
         world.machine(id()).watchBudget("checkpoints", budget::reservedBytes);
         return budget;
     }
 
     @Override
     public long usableBytes() {
-        return node.storage().usableBytes();
+        return node.storage.usableBytes();
     }
 
     @Override
@@ -247,7 +242,7 @@ final class NodeApplication implements NodeHost {
     @Override
     public void onEvent(TriggerEvent event) {
         if (event == TriggerEvent.CHECKPOINT_FETCHING) {
-            cluster.service().monitor().onChunk(id());
+            cluster.service.monitor().onChunk(id());
             if (node.core().term() != snapshotTerm) {
                 // That leader may need this member before it can apply as much, so both could wait forever.
                 world.report(

@@ -62,42 +62,41 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     NodeMonitor(SimNode node, MemberCluster cluster) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /** A process starts with what its disk holds. Returns the observer of its replica. */
     ReplicaObserver started(Restored restored, ReplicaOptions replica) {
         CoreOptions options = replica.core();
-        conformance = new ProtocolConformanceOracles(cluster.oracles(), options, node.localNow());
+        conformance = new ProtocolConformanceOracles(cluster.oracles, options, node.localNow());
         if (!cluster.judgesCauses()) {
             conformance.disable();
         }
         boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
-        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id(), takesSnapshots ? world : ignored -> {});
+        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id, takesSnapshots ? world : ignored -> {});
         snapshotSchedule = new SnapshotScheduleOracle(
                 replica,
-                node.id(),
+                node.id,
                 this::snapshotRequestsMax,
                 takesSnapshots && cluster.judgesCauses() ? world : ignored -> {});
-        if (InitialMembersDigest.differ(
-                InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders()))) {
+        if (InitialMembersDigest.differ(InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders))) {
             // The transport would refuse all connections of this member.
             world.report(
                     "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");
         }
-        arrived = new ArrivedFrames(world, node.id());
+        arrived = new ArrivedFrames(world, node.id);
         protocol = new ProtocolMonitor(world, node.member(), restored.hardState(), this, world);
         return protocol;
     }
 
     @Override
     public Oracles oracles() {
-        return cluster.oracles();
+        return cluster.oracles;
     }
 
     @Override
     public ServiceModel service() {
-        return cluster.service();
+        return cluster.service;
     }
 
     @Override
@@ -117,7 +116,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     @Override
     public StateDigest stateAt(long index) {
-        world.states().state(index, node.process().machine()::describe);
+        world.states().state(index, node.process().machine::describe);
         return node.process().stateDigest();
     }
 
@@ -137,18 +136,18 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     @Override
     public byte[] resultOf(LogEntry entry, byte[] result, StateDigest state) {
-        if (cluster.served() != null && cluster.served().databases() != null) {
-            return cluster.served().databases().resultOf(entry.index(), result);
+        if (cluster.served != null && cluster.served.databases() != null) {
+            return cluster.served.databases().resultOf(entry.index(), result);
         }
         return node.application() == null ? result : node.application().onApplied(entry, result, state);
     }
 
     private int snapshotRequestsMax() {
-        if (cluster.served() != null) {
+        if (cluster.served != null) {
             return Integer.MAX_VALUE;
         }
         // One after the first command, and one after the first timer, event or version.
-        return node.process().applicationServer() == null ? 0 : 2;
+        return node.process().applicationServer == null ? 0 : 2;
     }
 
     /** The {@linkplain MessageIdentity identity} of the last message sent. */
@@ -184,7 +183,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** The operator or the server asks the replica to change the members. */
     void changeRequested(MembershipChange change) {
-        cluster.oracles().membershipAsked(node.id(), change);
+        cluster.oracles.membershipAsked(node.id, change);
         conformance.onChangeRequested(change.target());
     }
 
@@ -211,7 +210,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     void turnEnded() {
         protocol.onTurnEnded();
         if (++turns % TURNS_PER_FORK == 0) {
-            ForkOracle.check(node.id(), node.core(), world);
+            ForkOracle.check(node.id, node.core(), world);
         }
         if (!node.core().isHalted()) {
             snapshotSchedule.ran();
@@ -244,9 +243,9 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     @Override
     public void onAppended(LogEntry entry) {
-        cluster.proposals().appended(entry);
-        if (triggers.isLeading() && cluster.application() != null) {
-            cluster.application().onLeaderAppended(node, entry);
+        cluster.proposals.appended(entry);
+        if (triggers.isLeading() && cluster.application != null) {
+            cluster.application.onLeaderAppended(node, entry);
         }
     }
 
@@ -292,8 +291,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
         snapshotSchedule.restored(snapshot.bytes());
-        if (node.process().server() != null) {
-            snapshotDemand.restored(node.process().server().store());
+        if (node.process().server != null) {
+            snapshotDemand.restored(node.process().server.store());
         }
         reportSessions();
     }
@@ -305,14 +304,13 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
         if (node.hasDatabase()) {
-            world.outcomes()
-                    .appliedOnDisk(node.id(), entry.index(), cluster.oracles().committedIndex(), world.now());
+            world.outcomes().appliedOnDisk(node.id, entry.index(), cluster.oracles.committedIndex(), world.now());
         }
         reportSessions();
         snapshotSchedule.applied(
                 entry, node.application() == null ? null : node.application().recorded());
-        if (node.process().server() != null) {
-            snapshotDemand.applied(entry.index(), node.process().server().store());
+        if (node.process().server != null) {
+            snapshotDemand.applied(entry.index(), node.process().server.store());
         }
     }
 
@@ -322,18 +320,17 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     }
 
     private void reportSessions() {
-        if (node.process().stateMachine() == null) {
+        if (node.process().stateMachine == null) {
             return;
         }
-        cluster.oracles()
-                .onSessions(
-                        node.id(),
-                        node.process().stateMachine().sessions(),
-                        node.process().stateMachine().resultBytes(),
-                        world.scenario().sessions());
+        cluster.oracles.onSessions(
+                node.id,
+                node.process().stateMachine.sessions(),
+                node.process().stateMachine.resultBytes(),
+                world.scenario().sessions());
     }
 
     private void onEvent(TriggerEvent event) {
-        cluster.onEvent(event, node.id());
+        cluster.onEvent(event, node.id);
     }
 }

@@ -60,13 +60,18 @@ final class NodeProcess {
     private final MemberCluster cluster;
     private final int id;
     private final int incarnation;
-    private final MonitoredMachine machine;
-    private final SessionedStateMachine stateMachine;
+
+    /** The state machine under test, without the sessions around it. */
+    final MonitoredMachine machine;
+
+    /** The state machine with its sessions; null if the scenario has none. */
+    final SessionedStateMachine stateMachine;
+
     /** Null unless the process serves the store. */
-    private final SimServer server;
+    final SimServer server;
 
     /** Null unless it serves a user's state machine. */
-    private final ApplicationServer applicationServer;
+    final ApplicationServer applicationServer;
 
     /** That of either server; null if clients drive the replica directly. */
     private final ServerCore core;
@@ -88,28 +93,28 @@ final class NodeProcess {
     NodeProcess(SimNode node, MemberCluster cluster, int incarnation) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.incarnation = incarnation;
-        id = node.id();
-        transport = new NodeTransport(id, cluster, node.monitor(), this);
+        id = node.id;
+        transport = new NodeTransport(id, cluster, node.monitor, this);
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws(), this::isInStep);
-        server = cluster.served() == null ? null : new SimServer(cluster.served(), id, incarnation, this::digestsOf);
+        server = cluster.served == null ? null : new SimServer(cluster.served, id, incarnation, this::digestsOf);
         if (node.application() != null) {
             machine = node.application().start();
             stateMachine = node.application().hosted() instanceof ApplicationStateMachine inMemory
                     ? inMemory.sessions()
                     : null;
-            applicationServer = cluster.application().isServed()
+            applicationServer = cluster.application.isServed()
                     ? new ApplicationServer(world, node, incarnation, this::digestsOf)
                     : null;
-            core = applicationServer == null ? null : applicationServer.core();
+            core = applicationServer == null ? null : applicationServer.core;
             return;
         }
         applicationServer = null;
         core = server == null ? null : server.core();
         machine = server == null
-                ? new MonitoredMachine(cluster.subject().stateMachine(world.probes()), node.place(), world)
+                ? new MonitoredMachine(cluster.subject.stateMachine(world.probes()), node.place(), world)
                         .reportingCallsTo(world.probes()::onCalled)
                 : new MonitoredMachine(core.stateMachine(), server::digest, node.place(), world);
         SessionLimits sessions = server == null ? world.scenario().sessions() : null;
@@ -122,7 +127,7 @@ final class NodeProcess {
      * @throws IllegalArgumentException if the replica refuses it
      */
     void restore(Restored restored) {
-        cluster.oracles().onStarted(id, node.storage().durable().withAllPayloads(restored), node.capabilities());
+        cluster.oracles.onStarted(id, node.storage.durable().withAllPayloads(restored), node.capabilities());
         int capabilities = server != null && node.isNewest() ? server.capabilities() : node.capabilities();
         capabilities |= node.isNewest() ? Capabilities.LATENCY_PROBES : Capabilities.NONE;
         StateMachine hosted = stateMachine == null ? machine : stateMachine;
@@ -139,7 +144,7 @@ final class NodeProcess {
             capabilities |= node.application().hosted().capabilities();
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);
-        ReplicaObserver observer = node.monitor().started(restored, options);
+        ReplicaObserver observer = node.monitor.started(restored, options);
         boolean isRaftNode = core == null && node.application() == null && node.isNewest();
         if (isRaftNode) {
             // It has the features that the monitor was told of, but does not announce them as bits.
@@ -148,13 +153,13 @@ final class NodeProcess {
         }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
         hosted = isRaftNode ? BackgroundRestore.of(hosted) : hosted;
-        Ports ports = new Ports(node.storage().log(), node.storage().snapshotStore(), transport, hosted, observer);
+        Ports ports = new Ports(node.storage.log(), node.storage.snapshotStore(), transport, hosted, observer);
         replica = new Replica(options, ports, restored, extensions);
     }
 
     private Optional<DigestChecker> digestsOf(StateMachine hosted) {
         DigestOptions options = DivergenceOracle.optionsOf(world, id, incarnation);
-        DigestSource source = cluster.service().divergences().onStarting(id, DigestSource.of(hosted), options.policy());
+        DigestSource source = cluster.service.divergences().onStarting(id, DigestSource.of(hosted), options.policy());
         return DigestChecker.of(source, options).filter(any -> node.isNewest());
     }
 
@@ -188,7 +193,7 @@ final class NodeProcess {
         switch (phase) {
             case CALLS -> {
                 if (server != null) {
-                    cluster.served().oracles().shutdownBegun(id);
+                    cluster.served.oracles().shutdownBegun(id);
                 }
                 core.beginShutdown();
                 run();
@@ -235,7 +240,7 @@ final class NodeProcess {
                 Health.ofMember(new MemberHealth(
                         status,
                         replica.condition(),
-                        Objects.requireNonNullElse(node.storage().log().health(), status.disk()),
+                        Objects.requireNonNullElse(node.storage.log().health(), status.disk()),
                         !replica.core().isHalted(),
                         null,
                         false,
@@ -263,7 +268,7 @@ final class NodeProcess {
     /** Lets the server, if there is one, end its calls in an orderly way before the process exits. */
     void shutDown() {
         exiting = true;
-        cluster.service().disturb(id);
+        cluster.service.disturb(id);
         if (exitsOrderly()) {
             core.beginShutdown();
             run();
@@ -299,31 +304,12 @@ final class NodeProcess {
         return stateMachine == null ? machine.digest() : stateMachine.digest();
     }
 
-    /** The state machine with its sessions; null if the scenario has none. */
-    SessionedStateMachine stateMachine() {
-        return stateMachine;
-    }
-
-    /** The server around the replica; null if there is none. */
-    SimServer server() {
-        return server;
-    }
-
-    ApplicationServer applicationServer() {
-        return applicationServer;
-    }
-
     boolean isPaused() {
         return paused;
     }
 
     private long nextDeadlineNanos() {
         return core == null ? replica.nextDeadlineNanos() : core.nextDeadlineNanos();
-    }
-
-    /** The state machine under test, without the sessions around it. */
-    MonitoredMachine machine() {
-        return machine;
     }
 
     void pause() {
@@ -349,7 +335,7 @@ final class NodeProcess {
             world.network().counts().metDamage();
             world.emit(() -> new MessageEvent.DamageReceived(id));
         } else {
-            node.monitor().onFrame(number, frame);
+            node.monitor.onFrame(number, frame);
         }
         if (core == null) {
             replica.receive(frame);
@@ -384,8 +370,8 @@ final class NodeProcess {
     void run() {
         if (!paused) {
             long localNanos = node.localNow();
-            node.monitor().turnBegins(localNanos);
-            cluster.logLoad().check(node);
+            node.monitor.turnBegins(localNanos);
+            cluster.logLoad.check(node);
             WorkBudget budget = turns.begin(replica.appliedIndex());
             if (core == null) {
                 replica.run(localNanos, budget);
@@ -395,11 +381,11 @@ final class NodeProcess {
             if (server != null) {
                 server.ran(localNanos);
             }
-            node.monitor().turnEnded();
-            cluster.logLoad().check(node);
+            node.monitor.turnEnded();
+            cluster.logLoad.check(node);
             if (node.hasDatabase()) {
                 // A query of a database waits for the disk.
-                world.outcomes().resumed(id, node.storage().work().lastStalledNanos());
+                world.outcomes().resumed(id, node.storage.work().lastStalledNanos());
                 world.outcomes().resumed(id, world.machine(id).database().lastStalledNanos());
             }
             world.outcomes().ran(id, world.now());
@@ -407,7 +393,7 @@ final class NodeProcess {
             noteLease();
 
             scheduleTimer();
-            if (replica.core().isHalted() && node.storage().errors().lostRead()) {
+            if (replica.core().isHalted() && node.storage.errors.lostRead()) {
                 world.faults().countFault(FaultKind.READ_ERROR);
                 node.crash();
                 world.faults().onProcessStopped(id);

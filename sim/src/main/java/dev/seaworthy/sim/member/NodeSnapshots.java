@@ -61,14 +61,14 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     NodeSnapshots(SimNode node, MemberCluster cluster, SnapshotArchive archive) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
-        blobs = node.storage().blobs();
-        work = node.storage().work();
-        errors = node.storage().errors();
-        space = world.scenario().disk().limitsSnapshots() ? node.storage()::usableBytes : SpaceGauge.UNLIMITED;
+        world = cluster.world;
+        blobs = node.storage.blobs();
+        work = node.storage.work();
+        errors = node.storage.errors;
+        space = world.scenario().disk().limitsSnapshots() ? node.storage::usableBytes : SpaceGauge.UNLIMITED;
         StorageLimits limits = QueuedLog.limits(world.scenario().disk());
         SpaceBudget budget = new SpaceBudget(space, limits);
-        world.machine(node.id()).watchBudget("snapshots", budget::reservedBytes);
+        world.machine(node.id).watchBudget("snapshots", budget::reservedBytes);
         jobs = new SnapshotJobs(this::startJob, budget, limits, space);
         snapshots = new ReplicaSnapshots(jobs, archive, budget.transferFloorBytes(), this);
     }
@@ -173,7 +173,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     public void drop(SnapshotMeta snapshot) {
         snapshots.drop(snapshot);
         if (!failed) {
-            cluster.onEvent(TriggerEvent.SNAPSHOT_DELETED, node.id());
+            cluster.onEvent(TriggerEvent.SNAPSHOT_DELETED, node.id);
         }
     }
 
@@ -191,7 +191,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
             errors.onFailure(FaultKind.SNAPSHOT_ERROR, thrown.cause());
         } else if (result instanceof StorageResult.SnapshotCancelled) {
             work.after(0, () -> {
-                node.monitor().snapshotCancelled();
+                node.monitor.snapshotCancelled();
                 deliver(result);
             });
         } else {
@@ -203,8 +203,8 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
         SnapshotMeta snapshot = result.snapshot();
         sync(snapshot, () -> {
             world.states().snapshot(snapshot.last().index(), saved);
-            cluster.oracles().onSnapshotSaved(node.id(), snapshot);
-            node.monitor().snapshotSaved(snapshot);
+            cluster.oracles.onSnapshotSaved(node.id, snapshot);
+            node.monitor.snapshotSaved(snapshot);
             deliver(result);
         });
     }
@@ -215,14 +215,14 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
             requireExcuse(result.snapshot());
         }
         sync(result.snapshot(), () -> {
-            cluster.oracles().onSnapshotReceived(node.id(), result.snapshot(), result.sound());
+            cluster.oracles.onSnapshotReceived(node.id, result.snapshot(), result.sound());
             deliver(result);
         });
     }
 
     private void sync(SnapshotMeta snapshot, Runnable then) {
         long operations = blobs.operations();
-        cluster.onEvent(TriggerEvent.SNAPSHOT_WRITTEN, node.id());
+        cluster.onEvent(TriggerEvent.SNAPSHOT_WRITTEN, node.id);
         work.sync(identityOf(snapshot), () -> {
             blobs.syncThrough(operations);
             then.run();
@@ -241,10 +241,10 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     @Override
     public void onChunk(SnapshotMeta snapshot, boolean stored) {
         if (stored) {
-            cluster.onEvent(TriggerEvent.CHUNK_STORED, node.id());
+            cluster.onEvent(TriggerEvent.CHUNK_STORED, node.id);
         } else {
             world.emit(() -> new DiskEvent.Step(
-                    node.id(),
+                    node.id,
                     "drops a chunk of the snapshot of index " + snapshot.last().index()));
             requireExcuse(snapshot);
         }
@@ -252,7 +252,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
 
     @Override
     public void onSavePostponed() {
-        world.emit(() -> new DiskEvent.Step(node.id(), "postpones its snapshot of index " + saveIndex));
+        world.emit(() -> new DiskEvent.Step(node.id, "postpones its snapshot of index " + saveIndex));
     }
 
     private boolean lacksResources() {

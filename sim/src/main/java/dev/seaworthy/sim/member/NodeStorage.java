@@ -56,7 +56,7 @@ final class NodeStorage {
     private final World world;
     private final MemberCluster cluster;
     private final Machine machine;
-    private final DiskFaultInjector errors;
+    final DiskFaultInjector errors;
 
     private SimDisk disk;
     private StoredLog durable;
@@ -68,8 +68,8 @@ final class NodeStorage {
     NodeStorage(SimNode node, MemberCluster cluster) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
-        machine = world.machine(node.id());
+        world = cluster.world;
+        machine = world.machine(node.id);
         replaceDisk();
         errors = new DiskFaultInjector(node, world);
     }
@@ -84,10 +84,6 @@ final class NodeStorage {
 
     SnapshotStore snapshotStore() {
         return new NodeSnapshots(node, cluster, archive);
-    }
-
-    DiskFaultInjector errors() {
-        return errors;
     }
 
     long usableBytes() {
@@ -107,7 +103,7 @@ final class NodeStorage {
     /** Replaces the disk with an empty one. */
     void replaceDisk() {
         BackingStore backing =
-                cluster.backingStores().create(node.id(), node.member().diskId());
+                cluster.backingStores.create(node.id, node.member().diskId());
         boolean fits = world.scenario().disk().store() == null || backing != null && backing.holdsPacks();
         disk = SimDisk.withDeferredSyncs(fits ? backing : null);
         machine.replaceDisk(disk);
@@ -127,7 +123,7 @@ final class NodeStorage {
                 throw refused;
             }
             // The refusal must have changed nothing, so a sound copy of the table is a complete repair.
-            world.emit(() -> new MachineEvent.StartRefused(node.id(), refused.reason()));
+            world.emit(() -> new MachineEvent.StartRefused(node.id, refused.reason()));
             machine.endProcess();
             disk.files().restoreTable();
             return open();

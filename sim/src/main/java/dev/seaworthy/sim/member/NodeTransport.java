@@ -51,7 +51,7 @@ final class NodeTransport implements Transport {
     NodeTransport(int node, MemberCluster cluster, NodeMonitor monitor, NodeProcess process) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.monitor = monitor;
         this.process = process;
     }
@@ -69,12 +69,12 @@ final class NodeTransport implements Transport {
         if (ServiceFrame.is(whole)) {
             world.emit(() -> new MessageEvent.Sent(node, PacketFactory.of(whole), null));
             // The bytes of a native database differ between runs, so they must not decide a frame's fate.
-            long identity = cluster.application() == null
+            long identity = cluster.application == null
                     ? checksumOf(whole)
                     : ServiceFrame.isForExtension(whole)
                             ? PacketFactory.extensionType(whole).hashCode()
                             : 0;
-            int size = cluster.application() != null ? EXTENSION_FRAME_BYTES : whole.remaining();
+            int size = cluster.application != null ? EXTENSION_FRAME_BYTES : whole.remaining();
             enqueue(
                     (int) to.nodeId(),
                     new Outgoing(new ByteBuffer[] {whole}, size, cluster.nextFrame(), identity, true, false));
@@ -146,7 +146,7 @@ final class NodeTransport implements Transport {
             peer.onFrame(bytes, damaged, outgoing.number());
             return true;
         };
-        long checksum = cluster.application() == null ? frame.getInt(Integer.BYTES) : outgoing.number();
+        long checksum = cluster.application == null ? frame.getInt(Integer.BYTES) : outgoing.number();
         int copies = SimLink.transmit(
                 world,
                 node,
@@ -155,11 +155,11 @@ final class NodeTransport implements Transport {
                 receiver);
         world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
         if (copies == 0) {
-            cluster.service().onFrameLost(node, to);
+            cluster.service.onFrameLost(node, to);
         }
         if (copies == 0 && outgoing.aboutRead()) {
             // Unlike an entry, a read times out after an election timeout, which a few losses in a row use up.
-            cluster.service().disturb(cluster.node(node).isLeader() ? to : node);
+            cluster.service.disturb(cluster.node(node).isLeader() ? to : node);
         }
         return copies;
     }

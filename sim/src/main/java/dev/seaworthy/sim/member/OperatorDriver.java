@@ -43,7 +43,7 @@ final class OperatorDriver implements OperatorWorld {
 
     OperatorDriver(MemberCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         operator = new Operator(world.scenario(), world.draws(), this);
         actions = world.scenario().actions();
         endpoint = world.scenario().nodes() + world.scenario().workload().clients() + 1;
@@ -78,8 +78,8 @@ final class OperatorDriver implements OperatorWorld {
             RollingRestart.begin(world, cluster.processes(), world.draws(RandomStream.OPERATOR, action.id(), 0));
         } else if (action.kind() == ActionKind.RESTORE || action.kind() == ActionKind.RECOVER) {
             cluster.beginDisaster(action);
-        } else if (cluster.served() != null && world.now() < world.scenario().healNanos()) {
-            cluster.served().clients().perform(action, node);
+        } else if (cluster.served != null && world.now() < world.scenario().healNanos()) {
+            cluster.served.clients.perform(action, node);
         }
     }
 
@@ -99,8 +99,8 @@ final class OperatorDriver implements OperatorWorld {
             }
             case CHANGE -> {
                 MembershipChange change = request.change();
-                node.monitor().changeRequested(change);
-                OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a membership change", world.now());
+                node.monitor.changeRequested(change);
+                OutcomeOracle.Request pending = world.outcomes().asked(node.id, "a membership change", world.now());
                 node.replica().changeMembership(change, outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -108,10 +108,10 @@ final class OperatorDriver implements OperatorWorld {
             }
             case TRANSFER -> {
                 if (node.isLeader()) {
-                    cluster.service().disturb(Disturbances.ALL);
-                    cluster.onEvent(TriggerEvent.TRANSFER_STARTED, node.id());
+                    cluster.service.disturb(Disturbances.ALL);
+                    cluster.onEvent(TriggerEvent.TRANSFER_STARTED, node.id);
                 }
-                OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a leadership transfer", world.now());
+                OutcomeOracle.Request pending = world.outcomes().asked(node.id, "a leadership transfer", world.now());
                 node.replica().transferLeadership(request.target(), outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -122,21 +122,21 @@ final class OperatorDriver implements OperatorWorld {
     }
 
     private void answer(SimNode node, OperatorRequest request, ProposalOutcome outcome) {
-        cluster.oracles().membershipAnswered(node.id(), request.change(), outcome);
+        cluster.oracles.membershipAnswered(node.id, request.change(), outcome);
         if (outcome instanceof ProposalOutcome.Refused refused) {
-            world.emit(() -> new ProtocolEvent.ChangeRefused(node.id(), EventEmitter.why(refused.reason())));
+            world.emit(() -> new ProtocolEvent.ChangeRefused(node.id, EventEmitter.why(refused.reason())));
             reply(node, OperatorReply.of(request, OperatorReply.Kind.REFUSED, refused.leaderId()));
         } else {
             boolean done = outcome instanceof ProposalOutcome.Committed;
             reply(
                     node,
-                    OperatorReply.of(request, done ? OperatorReply.Kind.DONE : OperatorReply.Kind.UNKNOWN, node.id()));
+                    OperatorReply.of(request, done ? OperatorReply.Kind.DONE : OperatorReply.Kind.UNKNOWN, node.id));
         }
     }
 
     private void answer(SimNode node, OperatorRequest request, TransferOutcome outcome) {
         if (outcome instanceof TransferOutcome.Failed failed) {
-            world.emit(() -> new ProtocolEvent.TransferFailed(node.id(), EventEmitter.why(failed.reason())));
+            world.emit(() -> new ProtocolEvent.TransferFailed(node.id, EventEmitter.why(failed.reason())));
             reply(node, OperatorReply.of(request, OperatorReply.Kind.UNKNOWN, failed.leaderId()));
         } else {
             reply(node, OperatorReply.of(request, OperatorReply.Kind.DONE, 0));
@@ -144,13 +144,13 @@ final class OperatorDriver implements OperatorWorld {
     }
 
     private void reply(SimNode node, OperatorReply reply) {
-        if (world.network().route(world.now(), node.id(), endpoint, reply.number(), REQUEST_BYTES) > 0) {
+        if (world.network().route(world.now(), node.id, endpoint, reply.number(), REQUEST_BYTES) > 0) {
             world.schedule(
                     world.network().deliveryNanos(0),
                     EventKind.OPERATOR_REPLY,
                     0,
-                    node.id(),
-                    () -> operator.onReply(world.now(), node.id(), reply));
+                    node.id,
+                    () -> operator.onReply(world.now(), node.id, reply));
         }
     }
 

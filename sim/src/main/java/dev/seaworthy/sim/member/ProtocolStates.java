@@ -23,14 +23,14 @@ final class ProtocolStates {
     ProtocolStates(MemberCluster cluster, LongConsumer reached) {
         this.cluster = cluster;
         this.reached = reached;
-        phases = new long[cluster.nodes().size() + 1];
+        phases = new long[cluster.nodes.size() + 1];
     }
 
     /** Reports the state of a node that is up and has taken a step, if its phase has changed. */
     void onStep(SimNode node) {
         long phase = phase(node);
-        if (phase != phases[node.id()]) {
-            phases[node.id()] = phase;
+        if (phase != phases[node.id]) {
+            phases[node.id] = phase;
             reached.accept(Digest.mix(phase) + others(node));
         }
     }
@@ -49,7 +49,7 @@ final class ProtocolStates {
                 core.holdsLease());
         return new Digest()
                 .add(core.role().name().hashCode())
-                .add(node.storage().verdict().word().hashCode())
+                .add(node.storage.verdict().word().hashCode())
                 .add(Math.min(VOTERS_MAX, configuration.voters().size()))
                 .add(flags)
                 .low();
@@ -64,8 +64,8 @@ final class ProtocolStates {
         RaftCore own = node.core();
         long termsApart = 0;
         long flags = 0;
-        for (SimNode other : cluster.nodes()) {
-            if (other.id() != node.id() && other.isUp()) {
+        for (SimNode other : cluster.nodes) {
+            if (other.id != node.id && other.isUp()) {
                 RaftCore core = other.core();
                 termsApart = Math.max(termsApart, core.term() - own.term());
                 flags |= bits(

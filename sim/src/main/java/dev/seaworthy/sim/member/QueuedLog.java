@@ -51,11 +51,11 @@ final class QueuedLog implements NodeLog {
     QueuedLog(SimNode node, MemberCluster cluster, LogDevice device, DurableLogStore store) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.device = device;
-        storage = node.storage();
+        storage = node.storage;
         StorageLimits limits = limits(world.scenario().disk());
-        marks = new MarkOracle(node.id(), storage.disk(), limits.markNanos(), world);
+        marks = new MarkOracle(node.id, storage.disk(), limits.markNanos(), world);
         log = new MemberLog(
                 new MemberLog.Disk(store, new DeviceLog(), this::startJob, storage::usableBytes), limits, results::add);
         setTimer(LogDevice.POLL_NANOS);
@@ -164,7 +164,7 @@ final class QueuedLog implements NodeLog {
         while (!results.isEmpty()) {
             StorageResult result = results.element();
             if (result instanceof StorageResult.Failed failed) {
-                storage.errors().onFailure(errorKind, failed.cause());
+                storage.errors.onFailure(errorKind, failed.cause());
                 return;
             }
             if (results.remove() instanceof StorageResult.ConditionChanged changed) {
@@ -190,7 +190,7 @@ final class QueuedLog implements NodeLog {
         long written = storage.disk().written();
         Runnable end = () -> {
             running = false;
-            cluster.logLoad().check(node);
+            cluster.logLoad.check(node);
             syncingWrites = 0;
             marks.onJobEnded(world.now());
             complete(done);
@@ -200,7 +200,7 @@ final class QueuedLog implements NodeLog {
         } else if (storage.disk().requestedSyncs() > syncsBefore) {
             storage.work().sync(0, () -> {
                 storage.disk().syncThrough(written);
-                cluster.oracles().onDurable(node.id());
+                cluster.oracles.onDurable(node.id);
                 end.run();
             });
         } else {

@@ -27,7 +27,7 @@ final class RequestOracle {
     /** Creates the oracle of a request that arrives now. */
     RequestOracle(MemberCluster cluster, SimNode node, ClientRequest request) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.node = node;
         this.request = request;
         arrivedNanos = world.now();
@@ -39,7 +39,7 @@ final class RequestOracle {
         boolean redirected = reply.kind() == ClientReply.Kind.REFUSED
                 && request.kind() == ClientRequest.Kind.PROPOSAL
                 && !node.isLeader()
-                && reply.leaderHint() == cluster.oracles().leader();
+                && reply.leaderHint() == cluster.oracles.leader();
         long tookNanos = world.now() - arrivedNanos;
         boolean served = (redirected || reply.kind() == ClientReply.Kind.ANSWERED) && tookNanos <= boundNanos();
         if (world.judges(Check.CALL_SUCCEEDS, excuse(reply), "a replica")
@@ -48,22 +48,20 @@ final class RequestOracle {
             world.report(
                     NOT_SERVED,
                     "c" + request.client() + "." + request.operation() + " has ended at ",
-                    Sentence.node(node.id()),
+                    Sentence.node(node.id),
                     " after " + tookNanos / 1_000_000 + " ms, although a majority is healthy: ",
                     reply.describe());
         }
     }
 
     private String excuse(ClientReply reply) {
-        String ofCluster = cluster.service().excuse(node.id(), arrivedNanos);
+        String ofCluster = cluster.service.excuse(node.id, arrivedNanos);
         ServerSpec server = world.scenario().server();
         if (ofCluster != null) {
             return ofCluster;
-        } else if (Cause.MEMBER_UNHEARD.name().equals(reply.reason())
-                && !cluster.service().allServe(arrivedNanos)) {
+        } else if (Cause.MEMBER_UNHEARD.name().equals(reply.reason()) && !cluster.service.allServe(arrivedNanos)) {
             return "a broken member may run a release without the feature";
-        } else if (request.kind() == ClientRequest.Kind.PROPOSAL
-                        && cluster.logLoad().fullNanos() >= arrivedNanos
+        } else if (request.kind() == ClientRequest.Kind.PROPOSAL && cluster.logLoad.fullNanos() >= arrivedNanos
                 || meetsLimit
                 || isAtLimit()) {
             return "a queue or a budget is exhausted";
@@ -85,16 +83,15 @@ final class RequestOracle {
         if (server == null && !node.hasDatabase()) {
             return false;
         }
-        int open = world.outcomes().pendingRequests(node.id()) + 1;
-        return node.hasDatabase()
-                        && open > cluster.application().durableLimits().waitingQueriesMax()
+        int open = world.outcomes().pendingRequests(node.id) + 1;
+        return node.hasDatabase() && open > cluster.application.durableLimits.waitingQueriesMax()
                 || server != null && open > server.limits().calls().waitingMax();
     }
 
     /** Before the first command of a version, a server waits a while to hear what each member supports. */
     private long boundNanos() {
         ServerSpec server = world.scenario().server();
-        return cluster.service().callNanos()
+        return cluster.service.callNanos()
                 + (server == null
                         ? 0
                         : server.limits().calls().capabilityWaitNanos()

@@ -47,7 +47,7 @@ final class ServedCluster implements Environment {
     private final ServerSpec spec;
 
     private final ServerOracles oracles;
-    private final ServedClients clients;
+    final ServedClients clients;
     private final ServedDatabases databases;
     private final List<MembershipChange> asked = new ArrayList<>();
     private long restSinceNanos = -1;
@@ -57,11 +57,11 @@ final class ServedCluster implements Environment {
 
     ServedCluster(MemberCluster cluster, ServerSpec spec) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.spec = spec;
 
         oracles = new ServerOracles(this);
-        oracles.configured(0, cluster.founders());
+        oracles.configured(0, cluster.founders);
         clients = new ServedClients(this);
         databases = spec.hasDurableApplication() ? new ServedDatabases(this) : null;
     }
@@ -85,21 +85,16 @@ final class ServedCluster implements Environment {
 
     @Override
     public long restoredNanos(int node) {
-        return cluster.node(node).monitor().restoredNanos();
-    }
-
-    ServedClients clients() {
-        return clients;
+        return cluster.node(node).monitor.restoredNanos();
     }
 
     /** Reports the connections of non-members to the other nodes in turn, as transports do. Called periodically. */
     void reportConnections() {
         SimNode member =
                 cluster.node(1 + (int) (++connectionReports % scenario().nodes()));
-        for (SimNode peer : cluster.nodes()) {
-            if (peer.isUp() && oracles.removals().isOutsider(peer.id()) && member.isUp() && member.id() != peer.id()) {
-                server(member.id())
-                        .onPeerConnected(peer.member(), peer.process().capabilities());
+        for (SimNode peer : cluster.nodes) {
+            if (peer.isUp() && oracles.removals().isOutsider(peer.id) && member.isUp() && member.id != peer.id) {
+                server(member.id).onPeerConnected(peer.member(), peer.process().capabilities());
             }
         }
     }
@@ -107,7 +102,7 @@ final class ServedCluster implements Environment {
     private boolean awaitsNotice(SimNode node) {
         return node.isUp()
                 && Capabilities.have(node.process().capabilities(), Capabilities.FORWARDING)
-                && oracles.removals().awaitsNotice(node.id());
+                && oracles.removals().awaitsNotice(node.id);
     }
 
     /** Every membership change that a server has asked for. */
@@ -198,7 +193,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public LogEntry committedEntry(long index) {
-        return cluster.oracles().committedEntry(index);
+        return cluster.oracles.committedEntry(index);
     }
 
     @Override
@@ -208,7 +203,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public long committedIndex() {
-        return cluster.oracles().committedIndex();
+        return cluster.oracles.committedIndex();
     }
 
     @Override
@@ -238,19 +233,17 @@ final class ServedCluster implements Environment {
 
     @Override
     public boolean isMember(int node) {
-        return cluster.oracles().isMember(node);
+        return cluster.oracles.isMember(node);
     }
 
     @Override
     public ServiceModel service() {
-        return cluster.service();
+        return cluster.service;
     }
 
     @Override
     public long logFullNanos() {
-        return refusedNanos < 0
-                ? refusedNanos
-                : Math.min(refusedNanos, cluster.logLoad().fullNanos());
+        return refusedNanos < 0 ? refusedNanos : Math.min(refusedNanos, cluster.logLoad.fullNanos());
     }
 
     @Override
@@ -303,7 +296,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public SimServer server(int node) {
-        return cluster.node(node).isUp() ? cluster.node(node).process().server() : null;
+        return cluster.node(node).isUp() ? cluster.node(node).process().server : null;
     }
 
     @Override
@@ -328,20 +321,20 @@ final class ServedCluster implements Environment {
 
     @Override
     public Configuration configuration() {
-        return cluster.oracles().committedConfiguration();
+        return cluster.oracles.committedConfiguration();
     }
 
     @Override
     public void membershipAsked(int node, MembershipChange change) {
         asked.add(change);
         oracles.removals().asked(change);
-        cluster.node(node).monitor().changeRequested(change);
+        cluster.node(node).monitor.changeRequested(change);
     }
 
     @Override
     public void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome) {
         onProposalEnded(outcome);
-        cluster.oracles().membershipAnswered(node, change, outcome);
+        cluster.oracles.membershipAnswered(node, change, outcome);
     }
 
     @Override
@@ -358,7 +351,7 @@ final class ServedCluster implements Environment {
     @Override
     public boolean needsSnapshot(int node) {
         return cluster.node(node).isUp()
-                && cluster.nodes().stream()
+                && cluster.nodes.stream()
                         .anyMatch(it -> it.isLeader()
                                 && service().monitor().lastIndex(node)
                                         < it.core().baseEntry().index());

@@ -32,12 +32,12 @@ import dev.seaworthy.storage.StoreException;
  */
 final class SimNode implements Node {
 
-    private final int id;
+    final int id;
     private final World world;
     private final MemberCluster cluster;
     private final Machine machine;
-    private final NodeMonitor monitor;
-    private final NodeStorage storage;
+    final NodeMonitor monitor;
+    final NodeStorage storage;
     private final DiskCorruptionInjector damage;
     private final FileLossInjector files;
 
@@ -57,7 +57,7 @@ final class SimNode implements Node {
         this.member = member;
         id = (int) member.nodeId();
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         MachineSpec spec = world.scenario().machines().get(id - 1);
         machine = world.machine(id);
         capabilities = spec.capabilities();
@@ -67,21 +67,9 @@ final class SimNode implements Node {
         files = new FileLossInjector(world, this, damage);
     }
 
-    int id() {
-        return id;
-    }
-
     /** The member that the machine is with its current disk. */
     Member member() {
         return member;
-    }
-
-    NodeStorage storage() {
-        return storage;
-    }
-
-    NodeMonitor monitor() {
-        return monitor;
     }
 
     /** The capabilities of the machine's release. */
@@ -91,11 +79,11 @@ final class SimNode implements Node {
 
     /** Null for the store in memory, and for a plain state machine without a server. */
     NodeApplication application() {
-        return cluster.application() == null ? null : cluster.application().node(id);
+        return cluster.application == null ? null : cluster.application.node(id);
     }
 
     boolean hasDatabase() {
-        return application() != null && application().database() != null;
+        return application() != null && application().database != null;
     }
 
     boolean isNewest() {
@@ -186,8 +174,8 @@ final class SimNode implements Node {
             return;
         }
         if (world.isTraced()) {
-            world.emit(StoredEntries.started(
-                    id, storage.durable().withAllPayloads(restored), cluster.recorder()::describe));
+            world.emit(
+                    StoredEntries.started(id, storage.durable().withAllPayloads(restored), cluster.history::describe));
         }
         process.start();
         noteConfiguration();
@@ -207,7 +195,7 @@ final class SimNode implements Node {
         machine.failPower(incarnation);
         end();
         // A crash may make unsynced writes durable: the restarted process builds on whatever survived.
-        cluster.oracles().onDurable(id);
+        cluster.oracles.onDurable(id);
     }
 
     @Override
@@ -247,20 +235,20 @@ final class SimNode implements Node {
 
     @Override
     public void rollBack(Runnable restore) {
-        cluster.oracles().onRollback(id);
+        cluster.oracles.onRollback(id);
         restore.run();
     }
 
     @Override
     public void onErrorArmed(FaultKind kind) {
         if (kind == FaultKind.READ_ERROR) {
-            storage.errors().failNextRead(true);
+            storage.errors.failNextRead(true);
         }
     }
 
     @Override
     public void onErrorsDisarmed() {
-        storage.errors().failNextRead(false);
+        storage.errors.failNextRead(false);
     }
 
     @Override
@@ -270,9 +258,9 @@ final class SimNode implements Node {
 
     @Override
     public void onClockJumped(long nanos) {
-        if (cluster.served() != null) {
-            cluster.served().oracles().leases().onClockJump(world.now());
-            cluster.served().oracles().retention().onClockJump(id, nanos);
+        if (cluster.served != null) {
+            cluster.served.oracles().leases().onClockJump(world.now());
+            cluster.served.oracles().retention().onClockJump(id, nanos);
         }
         if (isUp()) {
             process.scheduleTimer();
@@ -308,7 +296,7 @@ final class SimNode implements Node {
     void replaceDisk(Runnable end) {
         Member fresh = new Member(id, member.diskId() + 1);
         world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(fresh)));
-        cluster.oracles().onWiped(id, fresh);
+        cluster.oracles.onWiped(id, fresh);
         end.run();
         member = fresh;
         damage.reset();
@@ -383,7 +371,7 @@ final class SimNode implements Node {
 
     /** The replica halts for a divergence. Its process ends, and a supervisor starts the next one. */
     void onDiverged() {
-        cluster.service().divergences().onHalted(id, core().hardState());
+        cluster.service.divergences().onHalted(id, core().hardState());
         machine.tasksOfProcess().accept(0L, () -> {
             crash();
             world.faults().onProcessStopped(id);
@@ -405,12 +393,12 @@ final class SimNode implements Node {
     }
 
     private void end() {
-        cluster.oracles().onCrashed(id);
+        cluster.oracles.onCrashed(id);
         storage.onProcessEnded();
-        if (process.server() != null) {
-            process.server().end();
+        if (process.server != null) {
+            process.server.end();
         }
-        cluster.service().disturb(id);
+        cluster.service.disturb(id);
         process = null;
     }
 

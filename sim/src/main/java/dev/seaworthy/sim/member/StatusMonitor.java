@@ -20,7 +20,7 @@ final class StatusMonitor {
 
     StatusMonitor(MemberCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         probes = new ProbeMonitor(world, cluster.processes(), StorageLimits.DEFAULT.stalledNanos());
     }
 
@@ -29,34 +29,34 @@ final class StatusMonitor {
         probes.check();
         checkPriorities();
         long cacheBytesMax = world.scenario().replica().logCacheBytesMax();
-        for (SimNode node : cluster.nodes()) {
+        for (SimNode node : cluster.nodes) {
             if (cacheBytesMax < ReplicaSpec.PLAIN.logCacheBytesMax()
-                    && cluster.service().excuse(node.id(), world.now()) == null) {
-                LogCacheOracle.check(cluster.processes(), node.id(), cacheBytesMax);
+                    && cluster.service.excuse(node.id, world.now()) == null) {
+                LogCacheOracle.check(cluster.processes(), node.id, cacheBytesMax);
             }
         }
     }
 
     /** Checks the members that have lost data now, and twice per election timeout. */
     void checkRecovering() {
-        for (SimNode node : cluster.nodes()) {
+        for (SimNode node : cluster.nodes) {
             if (node.isUp()
-                    && cluster.oracles().isRecovering(node.id())
+                    && cluster.oracles.isRecovering(node.id)
                     && cluster.judgesCause(HealthOracle.FALSELY_READY)) {
                 HealthOracle.requireUnready(
-                        node.id(), node.process().health(), "it has not recovered its lost entries", world);
+                        node.id, node.process().health(), "it has not recovered its lost entries", world);
             }
         }
         world.checkAfter(world.timeoutNanos() / 2, this::checkRecovering);
     }
 
     private void checkPriorities() {
-        int leader = cluster.oracles().leader();
-        if (cluster.served() == null || leader == 0) {
+        int leader = cluster.oracles.leader();
+        if (cluster.served == null || leader == 0) {
             return;
         }
-        ServiceModel service = cluster.service();
-        IntSummaryStatistics priorities = cluster.oracles().committedConfiguration().voters().stream()
+        ServiceModel service = cluster.service;
+        IntSummaryStatistics priorities = cluster.oracles.committedConfiguration().voters().stream()
                 .filter(service::runs)
                 .mapToInt(it -> priorityOf(it.nodeId()))
                 .summaryStatistics();

@@ -27,7 +27,7 @@ final class UnqueuedLog implements NodeLog {
     UnqueuedLog(SimNode node, LogDevice device) {
         this.node = node;
         this.device = device;
-        storage = node.storage();
+        storage = node.storage;
     }
 
     @Override
@@ -50,7 +50,7 @@ final class UnqueuedLog implements NodeLog {
                 node.replica().entriesRead(device.read(firstIndex, lastIndex));
                 node.run();
             } catch (StoreException e) {
-                storage.errors().onError(FaultKind.READ_ERROR, e);
+                storage.errors.onError(FaultKind.READ_ERROR, e);
             }
         });
     }
@@ -87,7 +87,7 @@ final class UnqueuedLog implements NodeLog {
                 checkFreeSpace();
                 return;
             } catch (StoreException e) {
-                storage.work().sync(ioSeq, () -> storage.errors().onError(FaultKind.WRITE_ERROR, e));
+                storage.work().sync(ioSeq, () -> storage.errors.onError(FaultKind.WRITE_ERROR, e));
                 waiting.clear();
                 return;
             }

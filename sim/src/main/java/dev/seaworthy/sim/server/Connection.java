@@ -22,10 +22,10 @@ public final class Connection {
     private static final int NOTICED_LATE_PERCENT = 25;
     private static final int NOTICED_UNITS_MAX = 3;
 
-    private final Environment world;
-    private final int node;
+    final Environment world;
+    final int node;
     private final long id;
-    private final DrawSequence draws;
+    final DrawSequence draws;
     private final Pipe toServer;
     private final Pipe toClient;
     /** The calls that either end still knows. */
@@ -74,18 +74,6 @@ public final class Connection {
         return id;
     }
 
-    Environment world() {
-        return world;
-    }
-
-    int node() {
-        return node;
-    }
-
-    DrawSequence draws() {
-        return draws;
-    }
-
     void register(RemoteCall<?> call) {
         calls.add(call);
     }
@@ -123,7 +111,7 @@ public final class Connection {
         closedNanos = noticedNanos();
         // A reset shows only with the next message, which may be a write that has just been relayed.
         if (isRelaying() && world.server(toServer.from) != null) {
-            world.server(toServer.from).oracle().relayedOnBlockedConnection(closedNanos);
+            world.server(toServer.from).oracle.relayedOnBlockedConnection(closedNanos);
         }
         world.schedule(closedNanos, 0, () -> {
             closed = true;

@@ -53,7 +53,7 @@ public final class RemoteCall<R> {
         this.call = call;
         this.listener = listener;
         this.stream = stream;
-        world = connection.world();
+        world = connection.world;
     }
 
     /** Sends a call on a connection that is not closed. */
@@ -71,7 +71,7 @@ public final class RemoteCall<R> {
         connection.register(this);
         long arrives = connection.sendToServer(HEADER_BYTES + call.bytes(), this::arrive);
         emit(() -> new ClientEvent.RequestSent(
-                origin.client(), origin.operation(), origin.attempt(), connection.node(), arrives));
+                origin.client(), origin.operation(), origin.attempt(), connection.node, arrives));
         return this;
     }
 
@@ -103,23 +103,23 @@ public final class RemoteCall<R> {
                 origin.client(),
                 origin.operation(),
                 origin.attempt(),
-                at.node(),
+                at.node,
                 call.request() instanceof KvRequest.Read<?> read && !read.serializable()));
-        if (call.request() instanceof ApplicationRequest.Submit && !world.runsNewestRelease(at.node())) {
+        if (call.request() instanceof ApplicationRequest.Submit && !world.runsNewestRelease(at.node)) {
             // An older release has no application. The core that stands for it would check only the other members.
             endAtServer(false);
-            respond(new Outcome.Rejected<>(Cause.MEMBER_LACKS_STATE_MACHINE, at.node()), false);
+            respond(new Outcome.Rejected<>(Cause.MEMBER_LACKS_STATE_MACHINE, at.node), false);
             return;
         }
 
-        record = new CallRecord<>(world, origin, at.node(), call, stream == null ? null : stream.record);
-        at.oracle().arrived(record);
+        record = new CallRecord<>(world, origin, at.node, call, stream == null ? null : stream.record);
+        at.oracle.arrived(record);
         at.input(() -> handle = at.core().submit(call, new ServerEnd()));
         if (call.request() instanceof MaintenanceRequest.MoveLeader && !endedAtServer) {
-            world.service().disturb(at.node());
+            world.service().disturb(at.node);
         }
         if (!call.relayed()) {
-            world.onRequest(at.node(), call.request());
+            world.onRequest(at.node, call.request());
         }
     }
 
@@ -151,7 +151,7 @@ public final class RemoteCall<R> {
                 origin.client(),
                 origin.operation(),
                 origin.attempt(),
-                connection.node(),
+                connection.node,
                 outcome.cause() == null,
                 CallFormatter.of(outcome),
                 arrives));
@@ -164,18 +164,18 @@ public final class RemoteCall<R> {
         endedAtClient = true;
         if (!reserved) {
             connection.unregister(this);
-        } else if (connection.draws().chance(world.spec().slowReaderPpm())) {
+        } else if (connection.draws.chance(world.spec().slowReaderPpm())) {
             world.schedule(world.now() + slowReadNanos(), 0, this::sendClose);
         } else {
             sendClose();
         }
         emit(() -> new ClientEvent.AnswerReceived(
-                origin.client(), origin.operation(), origin.attempt(), connection.node(), CallFormatter.of(outcome)));
+                origin.client(), origin.operation(), origin.attempt(), connection.node, CallFormatter.of(outcome)));
         listener.onOutcome(outcome);
     }
 
     long slowReadNanos() {
-        return connection.draws().between(1, SLOW_READ_UNITS * world.scenario().progressUnitNanos());
+        return connection.draws.between(1, SLOW_READ_UNITS * world.scenario().progressUnitNanos());
     }
 
     void carry(RemoteWatchStream watchStream) {
@@ -196,10 +196,10 @@ public final class RemoteCall<R> {
         @Override
         public void onOutcome(Outcome<R> outcome, boolean reserved) {
             world.emit(() -> new MachineEvent.ApplicationStep(
-                    server.node(),
+                    server.node,
                     "ends " + record.describe() + ": " + CallFormatter.of(outcome)
                             + Stacks.inProduction(CallFormatter.CLASSES_MAX)));
-            server.oracle().ended(record, outcome, reserved);
+            server.oracle.ended(record, outcome, reserved);
             server.checkBackup(outcome);
             if (!reserved) {
                 handle = null;
@@ -213,7 +213,7 @@ public final class RemoteCall<R> {
         @Override
         public void onStreamOpened(Credentials.Verified verified) {
             caller = verified;
-            server.oracle().opened(record, verified);
+            server.oracle.opened(record, verified);
             if (endedAtServer) {
                 return;
             }

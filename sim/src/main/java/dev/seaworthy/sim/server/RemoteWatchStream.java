@@ -48,9 +48,9 @@ public final class RemoteWatchStream {
         this.call = call;
         this.watcher = watcher;
         this.listener = listener;
-        world = connection.world();
-        slow = connection.draws().chance(world.spec().slowReaderPpm());
-        credit = connection.draws().logUniform(1, WINDOW_MAX);
+        world = connection.world;
+        slow = connection.draws.chance(world.spec().slowReaderPpm());
+        credit = connection.draws.logUniform(1, WINDOW_MAX);
         call.carry(this);
     }
 
@@ -73,15 +73,15 @@ public final class RemoteWatchStream {
     void openAtServer(SimServer at, Credentials.Verified verified) {
         server = at;
         caller = verified;
-        oracle = world.oracles().streamOpened(watcher, at.node(), verified.user());
-        at.watches().post(now -> core().open(end, verified));
+        oracle = world.oracles().streamOpened(watcher, at.node, verified.user());
+        at.watches.post(now -> core().open(end, verified));
     }
 
     /** @param cancelled whether the replies that the client has not read are gone, too */
     void endAtServer(boolean cancelled) {
         if (server != null && !removed) {
             ended = true;
-            server.watches().post(now -> endAtCore(cancelled));
+            server.watches.post(now -> endAtCore(cancelled));
         }
     }
 
@@ -89,13 +89,13 @@ public final class RemoteWatchStream {
         core().endStream(end);
         if (cancelled || credit > 0) {
             removed = true;
-            server.watches().oracle().onRead(oracle);
+            server.watches.oracle.onRead(oracle);
             core().removeStream(end);
         }
     }
 
     private WatchCore core() {
-        return server.watches().core();
+        return server.watches.core;
     }
 
     /** Passes the next request to the core, if it has asked for one. */
@@ -104,14 +104,14 @@ public final class RemoteWatchStream {
             readable = false;
             WatchCommand command = commands.remove();
             server.schedule(world.now(), () -> server.input(() -> server.core().recordTokenUse(caller)));
-            server.watches().post(now -> {
-                oracle.onCommand(command, server.watches().delayNanos());
+            server.watches.post(now -> {
+                oracle.onCommand(command, server.watches.delayNanos());
                 core().onCommand(now, end, command);
             });
         }
         if (halfClosed && commands.isEmpty() && server != null) {
             halfClosed = false;
-            server.watches().post(now -> core().onHalfClose(now, end));
+            server.watches.post(now -> core().onHalfClose(now, end));
         }
     }
 
@@ -127,12 +127,12 @@ public final class RemoteWatchStream {
             boolean blocked = credit <= 0;
             credit += replies.size();
             if (credit > 0) {
-                server.watches().oracle().onRead(oracle);
+                server.watches.oracle.onRead(oracle);
             }
             if (blocked && ended) {
-                server.watches().post(now -> endAtCore(false));
+                server.watches.post(now -> endAtCore(false));
             } else if (blocked) {
-                server.watches().post(now -> core().onCredit(now, end));
+                server.watches.post(now -> core().onCredit(now, end));
             }
         });
     }
@@ -147,7 +147,7 @@ public final class RemoteWatchStream {
         public void send(WatchReply reply) {
             oracle.onReply(reply, credit);
             if (reply instanceof WatchReply.Events events) {
-                server.watches().oracle().onEvents(oracle, events, credit);
+                server.watches.oracle.onEvents(oracle, events, credit);
             }
             blockedSinceNanos = credit == 1 ? world.now() : blockedSinceNanos;
             credit--;
@@ -171,13 +171,13 @@ public final class RemoteWatchStream {
 
         @Override
         public void abort() {
-            server.watches().oracle().onAborted(oracle, credit > 0 ? 0 : world.now() - blockedSinceNanos);
+            server.watches.oracle.onAborted(oracle, credit > 0 ? 0 : world.now() - blockedSinceNanos);
             connection.reset();
         }
 
         @Override
         public void complete() {
-            server.watches().oracle().onRead(oracle);
+            server.watches.oracle.onRead(oracle);
             call.respond(new Outcome.Done<>(null, 0, 0), false);
             server.schedule(world.now(), () -> server.input(call::closeAtServer));
         }

@@ -28,14 +28,14 @@ final class ServerDatabase implements DurableObserver {
     private final int version;
     private final StateDirectory files;
     private final DurableLimits limits;
-    private final DurableApplication application;
+    final DurableApplication application;
 
     ServerDatabase(Environment world, SimServer server, DrawSequence draws, int version) {
         this.world = world;
         this.server = server;
         this.draws = draws;
         this.version = version;
-        files = world.databases().filesOf(server.node());
+        files = world.databases().filesOf(server.node);
         DurableLimits usual = DurableLimits.DEFAULT;
         int batchCommands = 1 + draws.below(16);
         limits = new DurableLimits(
@@ -53,10 +53,6 @@ final class ServerDatabase implements DurableObserver {
                 limits);
     }
 
-    DurableApplication application() {
-        return application;
-    }
-
     private DurableCounter open(Path directory) throws Exception {
         return DurableCounter.open(world, version, directory, this::failsCheckpoint);
     }
@@ -67,7 +63,7 @@ final class ServerDatabase implements DurableObserver {
     }
 
     private void submit(StateWorkers.Lane lane, Runnable work, Runnable done) {
-        Runnable ended = lane == StateWorkers.Lane.QUERY ? server.oracle().beginDatabaseQuery() : () -> {};
+        Runnable ended = lane == StateWorkers.Lane.QUERY ? server.oracle.beginDatabaseQuery() : () -> {};
         later(lane, () -> {
             work.run();
             if (lane == StateWorkers.Lane.WRITE
@@ -86,7 +82,7 @@ final class ServerDatabase implements DurableObserver {
     private void later(StateWorkers.Lane lane, Runnable action) {
         long nanosMax =
                 world.scenario().limits().electionTimeoutMinNanos() / (lane == StateWorkers.Lane.CHECKPOINT ? 4 : 50);
-        DiskQueue database = world.machine(server.node()).database();
+        DiskQueue database = world.machine(server.node).database();
         server.schedule(world.now() + draws.between(0, nanosMax), () -> database.unlessStalled(action));
     }
 
@@ -121,19 +117,19 @@ final class ServerDatabase implements DurableObserver {
 
     @Override
     public void onBlock(int bytes, boolean reused) {
-        world.service().monitor().onChunk(server.node());
+        world.service().monitor().onChunk(server.node);
     }
 
     @Override
     public void onFailure(String action, Throwable cause, boolean fatal) {
         if (cause instanceof InjectedFailure) {
-            world.checkpointFailed(server.node());
+            world.checkpointFailed(server.node);
         } else {
             report("DurableState", "FAILED", "gets " + cause.getClass().getSimpleName() + " while " + action);
         }
     }
 
     private void report(String property, String code, String what) {
-        world.report(property, code, Sentence.node(server.node()), " ", what);
+        world.report(property, code, Sentence.node(server.node), " ", what);
     }
 }

@@ -34,11 +34,11 @@ final class SimRelay implements Relay {
             Consumer<Outcome<R>> listener) {
         Connection connection = connections.get(leaderId);
         if (connection == null || connection.isClosed()) {
-            connection = new Connection(world, server.node(), (int) leaderId, ++lastConnection);
+            connection = new Connection(world, server.node, (int) leaderId, ++lastConnection);
             connections.put(leaderId, connection);
             server.attach(connection);
         }
-        connection.blockedUntilNanos().ifPresent(server.oracle()::relayedOnBlockedConnection);
+        connection.blockedUntilNanos().ifPresent(server.oracle::relayedOnBlockedConnection);
         Credentials credentials = token == null ? Credentials.NONE : token;
         Call<R> call = new Call<>(request, credentials, connection.id(), 0, timeoutNanos, false, true);
         Response<R> response = new Response<>(listener);
@@ -66,7 +66,7 @@ final class SimRelay implements Relay {
                     ? new Outcome.Done<>(done.value(), done.revision(), 0)
                     : outcome;
             server.input(() -> server.core().execute(() -> {
-                server.oracle().relayEnded(sentNanos);
+                server.oracle.relayEnded(sentNanos);
                 listener.accept(relayed);
             }));
         }

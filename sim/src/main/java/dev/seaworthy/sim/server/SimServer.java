@@ -47,13 +47,13 @@ public final class SimServer {
     private static final int MOVED_PERCENT = 20;
 
     private final Environment world;
-    private final int node;
+    final int node;
     private final DrawSequence draws;
     private final ServedState state;
     private final CompositeStateMachine machine;
     private final ServerCore core;
-    private final WatchThread watches;
-    private final ProcessOracle oracle;
+    final WatchThread watches;
+    final ProcessOracle oracle;
     private final ClusterListenerOracle listener;
 
     /** Null unless the application is durable. */
@@ -78,7 +78,7 @@ public final class SimServer {
         ApplicationSpec features = world.spec().application();
         int version = features == null ? 1 : PublishingCounter.startVersion(world, node, incarnation);
         database = world.databases() == null ? null : new ServerDatabase(world, this, draws, version);
-        state = new ServedState(world, version, database == null ? null : database.application(), /* reports= */ true);
+        state = new ServedState(world, version, database == null ? null : database.application, /* reports= */ true);
         machine = state.machine;
         watches = new WatchThread(world, this, machine.store().view(), draws);
         ServerPorts ports = new ServerPorts(
@@ -146,7 +146,7 @@ public final class SimServer {
     public long lastCommandOfDatabase() {
         return database == null
                 ? 0
-                : Optional.ofNullable(database.application().database())
+                : Optional.ofNullable(database.application.database())
                         .map(it -> it.lastCommand())
                         .orElse(Long.MAX_VALUE);
     }
@@ -158,7 +158,7 @@ public final class SimServer {
 
     /** A digest of the store, the member records and the application, in constant time. */
     public StateDigest digest() {
-        return state.digest(database == null ? 0 : database.application().lastApplied());
+        return state.digest(database == null ? 0 : database.application.lastApplied());
     }
 
     /** The core has run at this time of the machine's clock. */
@@ -239,18 +239,6 @@ public final class SimServer {
             }
             world.onBackup(backup);
         }
-    }
-
-    int node() {
-        return node;
-    }
-
-    ProcessOracle oracle() {
-        return oracle;
-    }
-
-    WatchThread watches() {
-        return watches;
     }
 
     void attach(Connection connection) {

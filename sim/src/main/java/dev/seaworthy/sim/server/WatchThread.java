@@ -20,8 +20,11 @@ final class WatchThread {
     private final DrawSequence draws;
     private final MachineClock clock;
     private final ViewQueue views;
-    private final WatchCore core;
-    private final WatchBufferOracle oracle;
+
+    /** The core, which only tasks may call. */
+    final WatchCore core;
+
+    final WatchBufferOracle oracle;
     private final ArrayDeque<LongConsumer> tasks = new ArrayDeque<>();
 
     /** When the next turn is scheduled, and when the work became due for which it is. */
@@ -35,23 +38,14 @@ final class WatchThread {
         this.world = world;
         this.server = server;
         this.draws = draws;
-        clock = world.machine(server.node()).clock();
+        clock = world.machine(server.node).clock();
         views = new ViewQueue(first);
         WatchLimits limits = world.spec().watchLimits();
         // In proportion to the drawn limits, so that slow readers reach both.
         WatchBufferLimits buffers =
                 new WatchBufferLimits(2L * limits.turnBatchesMax() * limits.batchBytes(), 1 + limits.lingerNanos() / 4);
         core = new WatchCore(views, limits, buffers);
-        oracle = new WatchBufferOracle(world, server.node(), buffers);
-    }
-
-    /** The core, which only tasks may call. */
-    WatchCore core() {
-        return core;
-    }
-
-    WatchBufferOracle oracle() {
-        return oracle;
+        oracle = new WatchBufferOracle(world, server.node, buffers);
     }
 
     void onStoreChanged(StoreView before, StoreView now) {
@@ -86,7 +80,7 @@ final class WatchThread {
         if (at != turnNanos) {
             return;
         }
-        if (!world.isPaused(server.node())) {
+        if (!world.isPaused(server.node)) {
             delayNanos = at - dueNanos;
             long now = clock.now();
             while (!tasks.isEmpty()) {
@@ -97,7 +91,7 @@ final class WatchThread {
         turnNanos = Long.MAX_VALUE;
         dueNanos = Long.MAX_VALUE;
         // A paused process calls schedule when it runs again.
-        if (!world.isPaused(server.node())) {
+        if (!world.isPaused(server.node)) {
             schedule();
         }
     }

@@ -78,7 +78,7 @@ public final class DivergenceOracle {
         if (source != null
                 && source.kind == null
                 && world.scenario().replica().digestNanos() != null
-                && model.replicas().runsNewestRelease(node)) {
+                && model.replicas.runsNewestRelease(node)) {
             source.kind = fault.id() % 3 == 0 ? Divergence.Kind.RESULTS : Divergence.Kind.STATE;
         }
     }
@@ -130,7 +130,7 @@ public final class DivergenceOracle {
         long waitNanos =
                 TimeBound.REMEDY.units() * intervalNanos + 2 * model.callNanos() + world.now() - source.sinceNanos;
         world.checkBeforeEnd(waitNanos, () -> {
-            Replica replica = model.replicas().replica(source.node);
+            Replica replica = model.replicas.replica(source.node);
             if (replica == null || !source.equals(current.get(source.node))) {
                 world.judges(Check.DIVERGENCE_IS_REPORTED, source.halted ? null : "the process has ended");
                 return;
@@ -140,7 +140,7 @@ public final class DivergenceOracle {
                     && model.isMember(source.node)
                     && replica.core().configuration().voters().size() > 1
                     && (isOfState ? sinceNanos > world.scenario().healNanos() : restoredNanos < sinceNanos)
-                    && IntStream.rangeClosed(1, world.scenario().nodes()).allMatch(model.replicas()::runsNewestRelease);
+                    && IntStream.rangeClosed(1, world.scenario().nodes()).allMatch(model.replicas::runsNewestRelease);
             if (world.judges(Check.DIVERGENCE_IS_REPORTED, isComparable ? null : "not all members could compare")) {
                 requireReport(source, replica);
             } else if (isOfState && sinceNanos <= world.scenario().healNanos()) {
@@ -168,7 +168,7 @@ public final class DivergenceOracle {
     }
 
     private void report(String code, Object... story) {
-        model.replicas().report(new FailureSignature(DIVERGENCE, code), story);
+        model.replicas.report(new FailureSignature(DIVERGENCE, code), story);
     }
 
     /** The real digests of one process, with the injected difference. */

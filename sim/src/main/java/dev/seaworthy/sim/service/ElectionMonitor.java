@@ -40,7 +40,7 @@ final class ElectionMonitor {
         this.world = world;
         this.service = service;
         seen = service.monitor();
-        replicas = service.replicas();
+        replicas = service.replicas;
     }
 
     /** What happens to a broken node, or to a follower that the majority does not need, changes nothing. */

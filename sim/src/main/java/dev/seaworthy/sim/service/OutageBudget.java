@@ -33,7 +33,7 @@ final class OutageBudget {
     OutageBudget(World world, ServiceModel service) {
         this.world = world;
         this.service = service;
-        replicas = service.replicas();
+        replicas = service.replicas;
     }
 
     void renew() {

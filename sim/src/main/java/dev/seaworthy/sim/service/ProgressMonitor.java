@@ -27,7 +27,7 @@ final class ProgressMonitor {
         this.world = world;
         this.service = service;
         seen = service.monitor();
-        replicas = service.replicas();
+        replicas = service.replicas;
         compactionIndexes = new long[world.scenario().nodes() + 1];
     }
 

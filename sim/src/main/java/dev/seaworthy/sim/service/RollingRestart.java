@@ -58,7 +58,7 @@ public final class RollingRestart {
         processes
                 .groups()
                 .get(0)
-                .replicas()
+                .replicas
                 .oracles()
                 .committedConfiguration()
                 .members()
@@ -101,12 +101,12 @@ public final class RollingRestart {
         committed.forEach(before ->
                 check(before, node, areProbesCurrent && !before.group().hasHadReplicaFaultSince(probedNanos)));
         committed = processes.groups().stream()
-                .filter(group -> group.replicas().oracles().committedConfiguration().voters().stream()
+                .filter(group -> group.replicas.oracles().committedConfiguration().voters().stream()
                         .allMatch(group::runs))
                 .map(group -> new Committed(
                         group,
-                        group.replicas().oracles().committedConfigurationIndex(),
-                        group.replicas().oracles().committedIndex()))
+                        group.replicas.oracles().committedConfigurationIndex(),
+                        group.replicas.oracles().committedIndex()))
                 .toList();
         restarted = node;
         undisturbed = world.disturbances().calmNanos() > 0;
@@ -115,7 +115,7 @@ public final class RollingRestart {
     }
 
     private void check(Committed before, int stopping, boolean areProbesCurrent) {
-        ReplicaSet replicas = before.group().replicas();
+        ReplicaSet replicas = before.group().replicas;
         Configuration members = replicas.oracles().committedConfiguration();
         Predicate<Member> stays = member -> member.nodeId() != stopping;
         String excuse = null;
@@ -136,7 +136,7 @@ public final class RollingRestart {
 
     private boolean canCommit(Committed before, Member member) {
         int node = (int) member.nodeId();
-        ReplicaSet replicas = before.group().replicas();
+        ReplicaSet replicas = before.group().replicas;
         return before.group().runs(member)
                 && !replicas.isRecovering(node)
                 && (node != restarted

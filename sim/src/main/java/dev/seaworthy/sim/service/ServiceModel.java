@@ -59,10 +59,10 @@ public final class ServiceModel {
             FaultKind.FILE_SHORTAGE);
 
     private final World world;
-    private final ReplicaSet replicas;
+    final ReplicaSet replicas;
     private final DivergenceOracle divergences;
     private final ServiceMonitor monitor;
-    private final OutageBudget budget;
+    final OutageBudget budget;
     private final ObligationOracle obligations;
     private final ElectionMonitor elections;
     private final ProgressMonitor progress;
@@ -144,10 +144,6 @@ public final class ServiceModel {
         obligations.pending(obligation, subject, excuse, ownNanos, story);
     }
 
-    OutageBudget budget() {
-        return budget;
-    }
-
     int leader() {
         return replicas.oracles().leader();
     }
@@ -190,10 +186,6 @@ public final class ServiceModel {
 
     public DivergenceOracle divergences() {
         return divergences;
-    }
-
-    ReplicaSet replicas() {
-        return replicas;
     }
 
     /** Since when a majority has served; {@link Long#MAX_VALUE} if none does. */

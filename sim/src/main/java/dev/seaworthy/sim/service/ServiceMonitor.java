@@ -65,7 +65,7 @@ public final class ServiceMonitor {
             onTransfer(node);
             transferring &= node != service.leader();
             if (end.reason() == Reason.TRANSFER_TIMED_OUT && service.isStrict()) {
-                service.budget().onFutileTransfer(node, (int) end.target().nodeId());
+                service.budget.onFutileTransfer(node, (int) end.target().nodeId());
             }
         }
     }
@@ -75,7 +75,7 @@ public final class ServiceMonitor {
             electedNanos = world.now();
             transferring = false;
         } else if (change.reason() == Reason.DISK_STALLED && node == service.leader()) {
-            service.budget().onSteppedDownForItsDisk(node, electedNanos);
+            service.budget.onSteppedDownForItsDisk(node, electedNanos);
         }
         if (change.role() == RoleName.LEADER || node == service.leader()) {
             service.interrupt(Disturbances.ALL, "an election");
@@ -104,7 +104,7 @@ public final class ServiceMonitor {
     void onProbe(int node, Enum<?> probe) {
         hasHandedOver |= BEGIN_BACKOFF.contains(probe);
         if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
-            service.budget().onSlowLeaderReplaced(node, leaders[node], electedNanos);
+            service.budget.onSlowLeaderReplaced(node, leaders[node], electedNanos);
             service.interrupt(Disturbances.ALL, "the replacement of a slow leader");
         }
     }
@@ -116,12 +116,12 @@ public final class ServiceMonitor {
 
     /** The last entry that a replica has appended. */
     public long lastIndex(int node) {
-        return service.replicas().oracles().ghost().logs().last(node);
+        return service.replicas.oracles().ghost().logs().last(node);
     }
 
     /** The newest configuration that a replica has appended. */
     public Configuration configuration(int node) {
-        return service.replicas().oracles().ghost().electorate(node).configuration();
+        return service.replicas.oracles().ghost().electorate(node).configuration();
     }
 
     /** The leader that a running replica has last declared; 0 for none. */

@@ -126,6 +126,6 @@ public final class DiskQueue {
     }
 
     private DiskLatencyModel times() {
-        return world.diskTimes();
+        return world.diskTimes;
     }
 }

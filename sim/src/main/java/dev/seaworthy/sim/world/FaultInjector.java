@@ -138,7 +138,7 @@ public final class FaultInjector {
         active.clear();
         lasting = null;
         world.network().endAll();
-        world.diskTimes().endAll();
+        world.diskTimes.endAll();
         for (Active fault : ended) {
             world.emit(() -> new FaultEvent.Ended(fault.struck()));
             victims(fault.node()).forEach(id -> repair(fault.fault().kind(), id));
@@ -168,7 +168,7 @@ public final class FaultInjector {
         if (SimNetwork.handles(kind)) {
             world.network().begin(world.now(), fault, node);
         } else if (kind == FaultKind.SLOW_DISK) {
-            world.diskTimes().begin(fault, node);
+            world.diskTimes.begin(fault, node);
         } else if (kind == FaultKind.LULL) {
             endAll(FaultKind::disturbs);
         } else {
@@ -266,7 +266,7 @@ public final class FaultInjector {
         }
         world.emit(() -> new FaultEvent.Ended(ended.struck()));
         world.network().end(ended.fault());
-        world.diskTimes().end(ended.fault());
+        world.diskTimes.end(ended.fault());
         victims(ended.node()).forEach(id -> release(ended.fault().kind(), id));
         endDisturbance(ended);
         return true;
@@ -345,7 +345,7 @@ public final class FaultInjector {
         ended.forEach(it -> endedNanos.put(it.fault().kind(), world.now()));
         world.emit(FaultEvent.Healed::new);
         world.network().endAll();
-        world.diskTimes().endAll();
+        world.diskTimes.endAll();
         victims(0).forEach(id -> {
             Node node = cluster.node(id);
             disarm(id);

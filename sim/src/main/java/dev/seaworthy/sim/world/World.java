@@ -45,7 +45,7 @@ public final class World implements ViolationSink {
     private final KeyedRandom draws;
     private final EventQueue<Event> queue = new EventQueue<>();
     private final SimNetwork network;
-    private final DiskLatencyModel diskTimes;
+    final DiskLatencyModel diskTimes;
     private final List<Machine> machines = new ArrayList<>();
     private final FaultInjector faults;
     private final Disturbances disturbances;
@@ -108,10 +108,6 @@ public final class World implements ViolationSink {
 
     public SimNetwork network() {
         return network;
-    }
-
-    DiskLatencyModel diskTimes() {
-        return diskTimes;
     }
 
     public Machine machine(int id) {

@@ -24,7 +24,7 @@ class DataLossLimiterTest {
         assertTrue(guard.hasLost(first));
         assertFalse(guard.hasLost(cluster.node(1).member()));
         assertFalse(guard.allows(cluster.node(2).member()));
-        assertNull(cluster.world().violation());
+        assertNull(cluster.world.violation());
     }
 
     @Test

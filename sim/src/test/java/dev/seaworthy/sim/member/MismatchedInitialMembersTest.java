@@ -55,7 +55,7 @@ class MismatchedInitialMembersTest {
             World world = new World(scenario, null);
             MemberCluster cluster = new MemberCluster(world, new StoreSubject(), BackingStoreFactory.NONE);
             SimNode alone = cluster.node(1);
-            alone.storage().replaceDisk();
+            alone.storage.replaceDisk();
             alone.format(Configuration.ofVoters(List.of(alone.member())));
             alone.start();
             List<ReadOutcome> answers = new ArrayList<>();

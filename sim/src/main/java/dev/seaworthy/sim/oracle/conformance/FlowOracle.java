@@ -51,7 +51,7 @@ final class FlowOracle {
     }
 
     void onHostContact(ToLongFunction<Member> contactNanos) {
-        members.forEach(member -> member.onHostContact(contactNanos.applyAsLong(member.member())));
+        members.forEach(member -> member.onHostContact(contactNanos.applyAsLong(member.member)));
     }
 
     void decided(Effect effect) {
@@ -119,8 +119,8 @@ final class FlowOracle {
         long since = process.nowNanos - nanos;
         long heard = 0;
         for (MemberFlowOracle member : members) {
-            if (member.lastReplyNanos() > since || orNew && member.joinedNanos() > since) {
-                heard |= process.ghost.roster().bit(member.member());
+            if (member.lastReplyNanos() > since || orNew && member.joinedNanos > since) {
+                heard |= process.ghost.roster().bit(member.member);
             }
         }
         return process.isQuorumWith(heard);
@@ -128,7 +128,7 @@ final class FlowOracle {
 
     private void activate(Configuration configuration) {
         countsAtNanos = process.nowNanos + process.limits.heartbeatNanos();
-        members.removeIf(member -> !configuration.contains(member.member()));
+        members.removeIf(member -> !configuration.contains(member.member));
         for (Member member : configuration.members()) {
             if (!member.equals(process.options.self()) && of(member) == null) {
                 members.add(new MemberFlowOracle(process, member));
@@ -139,7 +139,7 @@ final class FlowOracle {
     /** Null for a member that is not in the configuration. */
     private MemberFlowOracle of(Member member) {
         for (int i = 0; i < members.size(); i++) {
-            if (members.get(i).member().equals(member)) {
+            if (members.get(i).member.equals(member)) {
                 return members.get(i);
             }
         }

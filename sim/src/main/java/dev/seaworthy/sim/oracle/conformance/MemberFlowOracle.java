@@ -25,8 +25,8 @@ final class MemberFlowOracle {
 
     private final ProcessGhostState process;
     private final Limits limits;
-    private final Member member;
-    private final long joinedNanos;
+    final Member member;
+    final long joinedNanos;
     private final ArrayDeque<Unanswered> unanswered = new ArrayDeque<>();
     private long unansweredBytes;
     private long incarnation = NONE;
@@ -52,14 +52,6 @@ final class MemberFlowOracle {
         limits = process.limits;
         joinedNanos = process.nowNanos;
         sentNanos = process.nowNanos;
-    }
-
-    Member member() {
-        return member;
-    }
-
-    long joinedNanos() {
-        return joinedNanos;
     }
 
     long lastReplyNanos() {

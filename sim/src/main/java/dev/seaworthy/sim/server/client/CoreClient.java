@@ -60,7 +60,7 @@ final class CoreClient implements ClientLibrary {
 
     @Override
     public Channel channel() {
-        return transport.channel();
+        return transport.channel;
     }
 
     @Override

@@ -40,7 +40,7 @@ final class CoreTransport {
     private static final int QUEUED_REPLY_PERCENT = 5;
 
     private final Environment world;
-    private final Channel channel;
+    final Channel channel;
     private final CoreLogin login;
     private final int firstNode;
     private final CoreClient client;
@@ -62,10 +62,6 @@ final class CoreTransport {
         this.firstNode = firstNode;
         this.client = client;
         login = new CoreLogin(channel, user);
-    }
-
-    Channel channel() {
-        return channel;
     }
 
     /** The node that has sent the last reply. */

@@ -12,9 +12,14 @@ final class Libraries {
     private final Environment world;
     private final int endpoint;
     private final boolean etcdStyle;
-    private final String user;
+
+    /** The name of the client's own user. */
+    final String user;
+
     private final List<ClientLibrary> all = new ArrayList<>();
-    private final CoreClient application;
+
+    /** For the state machine beside the store, which etcd's clients do not know. */
+    final CoreClient application;
 
     /** @param user the name of the client's own user */
     Libraries(Environment world, int endpoint, String user) {
@@ -46,11 +51,6 @@ final class Libraries {
         return endpoint % world.scenario().nodes();
     }
 
-    /** The name of the client's own user. */
-    String userName() {
-        return user;
-    }
-
     /** Logs in as root. */
     ClientLibrary root() {
         return all.get(0);
@@ -69,11 +69,6 @@ final class Libraries {
     /** Has the certificate of the client's own user. */
     ClientLibrary certifiedUser() {
         return all.get(3);
-    }
-
-    /** For the state machine beside the store, which etcd's clients do not know. */
-    CoreClient application() {
-        return application;
     }
 
     /** Root in so many per cent of the cases; otherwise mostly the own user, and rarely invalid credentials. */

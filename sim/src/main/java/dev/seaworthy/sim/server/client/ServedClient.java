@@ -83,7 +83,7 @@ final class ServedClient {
 
     /** Creates the subscription of this client. */
     Subscriber newSubscriber() {
-        return new Subscriber(operation(workload.operationsPerClient() + 2L), libraries.application());
+        return new Subscriber(operation(workload.operationsPerClient() + 2L), libraries.application);
     }
 
     /** Lends this client's connections to the operator. */
@@ -167,7 +167,7 @@ final class ServedClient {
         } else if (application && spec.hasDurableApplication() && draws.percent(25)) {
             AdminWorkload.backUp(operation, libraries.draw(operation, 90));
         } else if (application) {
-            ApplicationWorkload.perform(operation, libraries.application());
+            ApplicationWorkload.perform(operation, libraries.application);
         }
         return locks || leases || users || members || maintenance || application;
     }

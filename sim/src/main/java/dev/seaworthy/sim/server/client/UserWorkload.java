@@ -29,9 +29,9 @@ final class UserWorkload {
 
     static void perform(Operation operation, Libraries libraries) {
         AuthState auth = operation.store().auth();
-        if ((!auth.enabled() || auth.user(libraries.userName()) == null) && operation.draws.percent(60)) {
-            operation.begin(() -> "set up " + libraries.userName());
-            callInOrder(operation, libraries, setUp(operation, auth, libraries.userName()));
+        if ((!auth.enabled() || auth.user(libraries.user) == null) && operation.draws.percent(60)) {
+            operation.begin(() -> "set up " + libraries.user);
+            callInOrder(operation, libraries, setUp(operation, auth, libraries.user));
         } else if (operation.draws.percent(30)) {
             operation.perform(libraries.draw(operation, 30), query(operation));
         } else {
