@@ -37,11 +37,11 @@ public record ClientReply(
             return answered(request, committed.result(), committed.id().index());
         }
         if (outcome instanceof ProposalOutcome.Refused refused) {
-            return refused(request, refused.leaderId(), refused.reason());
+            return failed(
+                    request, Kind.REFUSED, refused.leaderId(), refused.reason().sentence());
         }
         Reason reason = ((ProposalOutcome.Unknown) outcome).reason();
-        return new ClientReply(
-                request.operation(), request.attempt(), Kind.UNKNOWN, NO_RESULT, 0, 0, reason.sentence());
+        return failed(request, Kind.UNKNOWN, 0, reason.sentence());
     }
 
     /** The reply that reports the outcome of a read. */
@@ -50,7 +50,7 @@ public record ClientReply(
             return answered(request, answered.result(), answered.appliedIndex());
         }
         ReadOutcome.Failed failed = (ReadOutcome.Failed) outcome;
-        return refused(request, failed.leaderId(), failed.reason());
+        return failed(request, Kind.REFUSED, failed.leaderId(), failed.reason().sentence());
     }
 
     /** The reply that reports the outcome of a call to a server. */
@@ -59,23 +59,15 @@ public record ClientReply(
             return answered(request, done.value(), done.index());
         }
         Kind kind = outcome instanceof Outcome.Rejected ? Kind.REFUSED : Kind.UNKNOWN;
-        return new ClientReply(
-                request.operation(),
-                request.attempt(),
-                kind,
-                NO_RESULT,
-                0,
-                0,
-                outcome.cause().name());
+        return failed(request, kind, 0, outcome.cause().name());
     }
 
     private static ClientReply answered(ClientRequest request, byte[] result, long index) {
         return new ClientReply(request.operation(), request.attempt(), Kind.ANSWERED, result, index, 0, null);
     }
 
-    private static ClientReply refused(ClientRequest request, long leaderHint, Reason reason) {
-        return new ClientReply(
-                request.operation(), request.attempt(), Kind.REFUSED, NO_RESULT, 0, leaderHint, reason.sentence());
+    private static ClientReply failed(ClientRequest request, Kind kind, long leaderHint, String reason) {
+        return new ClientReply(request.operation(), request.attempt(), kind, NO_RESULT, 0, leaderHint, reason);
     }
 
     /** The reply in words. */

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.sim.event.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -56,8 +57,7 @@ public final class ReplyFormatter {
             return transaction.succeeded() ? "condition held" : "condition did not hold";
         }
         if (reply instanceof KvReply.Refusal refusal) {
-            return "nothing done, "
-                    + refusal.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return "nothing done, " + Sentence.spaced(refusal.reason());
         }
         return reply instanceof KvReply.PutReply ? "put" : "done";
     }

@@ -87,11 +87,9 @@ public final class SimBlobs {
 
     /** The number of unsynced bytes in blobs and drafts. */
     public long unsyncedBytes() {
-        long bytes = 0;
-        for (int i = 0; i < undurable.size(); i++) {
-            bytes += undurable.get(i).bytes.length - undurable.get(i).durableBytes;
-        }
-        return bytes;
+        return undurable.stream()
+                .mapToLong(blob -> blob.bytes.length - blob.durableBytes)
+                .sum();
     }
 
     /** Sets whether the next read fails. */
@@ -320,9 +318,7 @@ public final class SimBlobs {
                 refusal = "it was closed";
                 handle = null;
                 namesAsked = 0;
-                for (int i = 0; i < undurable.size(); i++) {
-                    undurable.get(i).askedAt = 0;
-                }
+                undurable.forEach(blob -> blob.askedAt = 0);
             }
         }
 

@@ -249,11 +249,9 @@ public final class SimDisk {
 
     /** Damages the disk by flipping one bit of a slot. */
     public void flip(Slot slot, long what) {
-        beginDamage();
-        flipped = true;
         byte[] value = slots.get(slot).clone();
         flipBit(value, what);
-        slots.put(slot, value);
+        overwrite(slot, value);
     }
 
     /** Whether a fault has ever flipped a bit. */
@@ -377,12 +375,9 @@ public final class SimDisk {
      */
     public byte[] durableValue(byte[] key) {
         for (UnsyncedWrite write : undoLog) {
-            List<WriteBatch.Change> replaced = write.slot == null ? write.replaced : List.of();
-            for (int i = 0; i < replaced.size(); i++) {
-                WriteBatch.Change change = replaced.get(i);
-                if (Arrays.equals(change.key(), key)) {
-                    return change.value();
-                }
+            int position = write.find(key);
+            if (position >= 0) {
+                return write.replaced.get(position).value();
             }
         }
         return pairs.get(key);

@@ -7,22 +7,15 @@ import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 
 /** Compares a database that is restored from a backup with the reference. Not thread safe. */
-public final class RestoreOracle {
-    private final ReferenceDatabase reference;
-    private final Workspace workspace;
-
-    public RestoreOracle(ReferenceDatabase reference) {
-        this.reference = reference;
-        workspace = reference.workspace;
-    }
+public record RestoreOracle(ReferenceDatabase reference) {
 
     /** Empty directories, which last until the end of the run. */
     public StateFiles newFiles() {
-        return new StateDirectory(workspace.newDirectory(), path -> {});
+        return new StateDirectory(reference.workspace.newDirectory(), path -> {});
     }
 
     public DurableStateMachine.Factory factory() {
-        return workspace.code.current();
+        return reference.workspace.code.current();
     }
 
     /** Whether the group has executed any command up to this index. */
@@ -32,6 +25,7 @@ public final class RestoreOracle {
 
     /** Checks that the closed database in these files has all commands up to an index. */
     public void check(StateFiles files, long index) throws IOException {
+        Workspace workspace = reference.workspace;
         ScratchDatabase.Content content;
         try {
             content = workspace.onCopy(factory(), FileImage.read(files.current()), ScratchDatabase::content);

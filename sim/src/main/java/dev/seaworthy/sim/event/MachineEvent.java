@@ -2,7 +2,6 @@ package dev.seaworthy.sim.event;
 
 import dev.seaworthy.sim.event.Sentence.Name;
 import java.util.List;
-import java.util.Locale;
 
 /** A process or the clock of a machine starts, stops or changes. */
 public sealed interface MachineEvent extends NodeEvent {
@@ -134,9 +133,7 @@ public sealed interface MachineEvent extends NodeEvent {
     record ApplicationStep(int node, String line) implements MachineEvent {
         /** Production's code has reached a rare situation, in the calling thread. */
         public static ApplicationStep ofProbe(int node, Enum<?> probe) {
-            return new ApplicationStep(
-                    node,
-                    "decides: " + probe.name().toLowerCase(Locale.ROOT).replace('_', ' ') + Stacks.inProduction(2));
+            return new ApplicationStep(node, "decides: " + Sentence.spaced(probe) + Stacks.inProduction(2));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Words for people, together with the nodes, entries and terms that they name.
@@ -84,6 +85,11 @@ public record Sentence(String words, List<Ref> names) {
     /** Cuts a text that has more characters, and ends it with an ellipsis. */
     public static String truncate(String text, int charsMax) {
         return text.length() <= charsMax ? text : text.substring(0, charsMax - 1) + "…";
+    }
+
+    /** The name of a constant in lower case, with spaces between its words. */
+    public static String spaced(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     @Override

@@ -404,7 +404,7 @@ final class DisasterDrill implements DrillOperator.Disaster {
     /** Only a host that a recovery has removed may stop. */
     void onHalted(SimHost host, String failure) {
         if (survivors.contains(host) || !fenced) {
-            world.report(DrillOracle.DISASTER, "HOST_HALTED", Sentence.node(host.id), " halted: ", failure);
+            oracle.report("HOST_HALTED", Sentence.node(host.id), " halted: ", failure);
         }
         host.decommission();
     }
@@ -426,7 +426,7 @@ final class DisasterDrill implements DrillOperator.Disaster {
     private void untilAll(String failure, Predicate<Long> goal, Consumer<Long> attempt) {
         for (int timeouts = 0; !groupIds.stream().allMatch(goal); timeouts++) {
             if (timeouts == ATTEMPTS_MAX * RETRY_TIMEOUTS) {
-                world.report(DrillOracle.DISASTER, failure, "a step of the drill has failed ", ATTEMPTS_MAX, " times");
+                oracle.report(failure, "a step of the drill has failed ", ATTEMPTS_MAX, " times");
             } else if (timeouts % RETRY_TIMEOUTS == 0) {
                 groupIds.stream().filter(goal.negate()).findFirst().ifPresent(attempt);
             }

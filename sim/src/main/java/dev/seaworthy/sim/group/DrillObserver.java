@@ -56,14 +56,8 @@ final class DrillObserver implements HostObserver {
 
     @Override
     public void onHalted(ReplicaId id, HaltCode code, String evidence) {
-        cluster.world.report(
-                DrillOracle.DISASTER,
-                "REPLICA_HALTED",
-                Sentence.node(process.machine.id),
-                " halts group ",
-                id.groupId(),
-                ": ",
-                evidence);
+        String what = " halts group " + id.groupId() + ": " + evidence;
+        cluster.drill.oracle.report("REPLICA_HALTED", Sentence.node(process.machine.id), what);
     }
 
     @Override

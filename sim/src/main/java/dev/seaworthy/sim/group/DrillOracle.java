@@ -174,10 +174,7 @@ final class DrillOracle {
         }
         new GroupBackupOracle(cluster).checkInMemory(backup);
         if (!loaded.byIndex.values().containsAll(required)) {
-            world.report(
-                    DISASTER,
-                    "BACKUP_INCOMPLETE",
-                    "a backup has " + loaded.byIndex.values() + ", but needs " + required);
+            report("BACKUP_INCOMPLETE", "a backup has " + loaded.byIndex.values() + ", but needs " + required);
         }
         return new ReplicaImage(
                 image.last(),
@@ -189,8 +186,7 @@ final class DrillOracle {
     /** A host reports that it has restored a group. */
     void onRestored(SimHost host, BackupCalls.Target target) {
         if (cluster.drill.wouldHaltOldHost(target)) {
-            world.report(
-                    DISASTER,
+            report(
                     "OLD_RELEASE_IGNORED",
                     Sentence.node(host.id),
                     " restores group " + target.groupId() + ", which a host of release 0.3.0 cannot follow");
@@ -199,8 +195,7 @@ final class DrillOracle {
                 .anyMatch(it ->
                         it.id.groupId() == target.groupId() && it.id.member().diskId() > target.replacedVersion());
         if (!isStored || !target.nodeIds().contains((long) host.id)) {
-            world.report(
-                    DISASTER,
+            report(
                     "NOT_RESTORED",
                     Sentence.node(host.id),
                     " reports that group " + target.groupId() + " is restored on " + target.nodeIds(),
@@ -218,8 +213,7 @@ final class DrillOracle {
                         .filter(it ->
                                 generation(id.member().diskId()).acknowledged.contains(it) && !kept.contains(it))
                         .findFirst()
-                        .ifPresent(value -> world.report(
-                                DISASTER,
+                        .ifPresent(value -> report(
                                 "SURVIVING_WRITE_LOST",
                                 MemberName.in(id.member()),
                                 " of group " + id.groupId() + " had the acknowledged value " + value,
@@ -235,10 +229,10 @@ final class DrillOracle {
             List<Long> values = applied(placement.groupId(), replica.member());
             String story = " of group " + placement.groupId() + " ends with " + values;
             if (!values.containsAll(generation.restored) || !values.containsAll(generation.acknowledged)) {
-                world.report(DISASTER, "WRITE_LOST", MemberName.in(replica.member()), story);
+                report("WRITE_LOST", MemberName.in(replica.member()), story);
             } else if (values.stream()
                     .anyMatch(it -> !generation.restored.contains(it) && !generation.proposed.contains(it))) {
-                world.report(DISASTER, "OLD_WRITE_RETURNED", MemberName.in(replica.member()), story);
+                report("OLD_WRITE_RETURNED", MemberName.in(replica.member()), story);
             }
         }
         TreeMap<Long, Long> byIndex = new TreeMap<>();
@@ -248,11 +242,12 @@ final class DrillOracle {
                     // The uncommitted entries of a survivor keep their indexes.
                     if (generation(it.getKey().member().diskId()).proposed.contains(value)
                             && !value.equals(byIndex.computeIfAbsent(index, first -> value))) {
-                        world.report(
-                                DISASTER,
-                                "INDEX_REUSED",
-                                "two commands of group " + placement.groupId() + " have index " + index);
+                        report("INDEX_REUSED", "two commands of group " + placement.groupId() + " have index " + index);
                     }
                 }));
+    }
+
+    void report(String code, Object... story) {
+        world.report(DISASTER, code, story);
     }
 }

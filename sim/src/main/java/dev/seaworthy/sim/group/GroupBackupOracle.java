@@ -12,7 +12,6 @@ import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.durable.RestoreOracle;
-import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.remedy.RefusalException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,13 +29,11 @@ final class GroupBackupOracle {
         void load(InputStream backup) throws IOException;
     }
 
-    private final World world;
     private final HostCluster cluster;
     private final BackupLoader loader = new BackupLoader(ApplicationLimits.DEFAULT, 0, false);
 
     GroupBackupOracle(HostCluster cluster) {
         this.cluster = cluster;
-        world = cluster.world;
     }
 
     /** Takes a backup of the store on disk, if there is one. The cluster must be at rest. */
@@ -62,7 +59,7 @@ final class GroupBackupOracle {
                             } else {
                                 group.report(BACKUP, "REFUSED", "a cluster at rest gives no backup: ", reply);
                             }
-                            world.after(0, then);
+                            cluster.world.after(0, then);
                         }));
     }
 
@@ -139,6 +136,6 @@ final class GroupBackupOracle {
         } catch (IOException | RefusalException rejection) {
             return;
         }
-        world.report(BACKUP, "INVALID_ACCEPTED", "a backup ", what, " is accepted");
+        cluster.world.report(BACKUP, "INVALID_ACCEPTED", "a backup ", what, " is accepted");
     }
 }

@@ -10,7 +10,6 @@ import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.RecordedMachine;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.kernel.DrawSequence;
-import dev.seaworthy.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +19,12 @@ import java.util.function.LongPredicate;
 
 /** Opens the applications of one disk's replicas, and keeps the databases of the durable ones across restarts. */
 final class HostApplications implements GroupApplication.Factory {
-    private final World world;
     private final HostCluster cluster;
     private final SimHost machine;
     private final Map<ReplicaId, DurableReplica> databases = new LinkedHashMap<>();
 
     HostApplications(HostCluster cluster, SimHost machine) {
         this.cluster = cluster;
-        world = cluster.world;
         this.machine = machine;
     }
 
@@ -49,7 +46,7 @@ final class HostApplications implements GroupApplication.Factory {
 
     DurableReplica databaseOf(ReplicaId id) {
         return databases.computeIfAbsent(
-                id, key -> new DurableReplica(world, machine, cluster.groupOf(id), () -> databases.remove(id)));
+                id, key -> new DurableReplica(cluster.world, machine, cluster.groupOf(id), () -> databases.remove(id)));
     }
 
     /** The replicas that have a database. */
@@ -62,7 +59,7 @@ final class HostApplications implements GroupApplication.Factory {
         try {
             return openMonitored(id, tasks);
         } catch (RuntimeException | Error e) {
-            world.onThrown(e);
+            cluster.world.onThrown(e);
             throw e;
         }
     }
@@ -94,8 +91,8 @@ final class HostApplications implements GroupApplication.Factory {
 
     /** Adds the checks that name a user's mistake. */
     private StateMachine monitored(StateMachine own, ReplicaMonitor replica) {
-        MonitoredMachine monitored =
-                new MonitoredMachine(own, "n" + machine.id, replica.group).reportingCallsTo(world.probes()::onCalled);
+        MonitoredMachine monitored = new MonitoredMachine(own, "n" + machine.id, replica.group)
+                .reportingCallsTo(cluster.world.probes()::onCalled);
         replica.description = monitored::describe;
         if (cluster.subject.application() == null) {
             return monitored;

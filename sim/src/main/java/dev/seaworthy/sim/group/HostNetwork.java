@@ -50,14 +50,8 @@ final class HostNetwork implements BundleTransport {
     }
 
     private static Bundler withoutCapabilities(Bundler bundler) {
-        return items -> {
-            try {
-                return ServiceFrame.decode(InFlightFrame.joined(bundler.bundle(items)))
-                        .encode(Capabilities.NONE);
-            } catch (FrameException e) {
-                throw new IllegalStateException("a host has sent a malformed frame", e);
-            }
-        };
+        return items -> InFlightFrame.decodeSent(InFlightFrame.joined(bundler.bundle(items)))
+                .encode(Capabilities.NONE);
     }
 
     private int transmit(int to, OutboundFrame bundle) {

@@ -10,7 +10,6 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
-import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Verdict;
 import java.util.LinkedHashMap;
@@ -30,7 +29,6 @@ final class LifeCycleOracle {
     /** What a replica held before it was damaged. */
     private record Intact(HardState hardState, long lastIndex) {}
 
-    private final World world;
     private final HostCluster cluster;
     private final SharedDisk disk;
     private final Sentence.Name host;
@@ -53,7 +51,6 @@ final class LifeCycleOracle {
 
     LifeCycleOracle(HostCluster cluster, SharedDisk disk) {
         this.cluster = cluster;
-        world = cluster.world;
         this.disk = disk;
         host = Sentence.node(disk.member.nodeId());
         present = disk.registered();
@@ -168,7 +165,8 @@ final class LifeCycleOracle {
     /** The host has told a client that the group is deleted. */
     void onReportedDeleted(long groupId) {
         if (!cluster.catalog.deleted().contains(groupId)) {
-            world.report(LIFE_CYCLE, "NOT_DELETED", host, " reports group ", groupId, " as deleted, which it is not");
+            cluster.world.report(
+                    LIFE_CYCLE, "NOT_DELETED", host, " reports group ", groupId, " as deleted, which it is not");
         }
         if (reportedDeleted.add(groupId)) {
             onChange(groupId, () -> "reports the group as deleted");

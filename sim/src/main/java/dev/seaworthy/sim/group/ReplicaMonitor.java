@@ -33,7 +33,6 @@ import dev.seaworthy.sim.application.StateDescription;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -76,11 +75,11 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     private final HostCluster cluster;
     private final int node;
     private final Oracles oracles;
-    private final StoredReplica stored;
+    final StoredReplica stored;
 
     private final ProtocolTriggers triggers;
 
-    private ProtocolMonitor protocol;
+    ProtocolMonitor protocol;
     private Replica replica;
     private boolean running;
     private boolean halted;
@@ -179,10 +178,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
             awaitsDisk = !stored.log.hardState().equals(ghost.hardState(node))
                     || !ghost.holds(node, last, ghost.lastEntry(node).term());
         }
-    }
-
-    void onPersisted(long ioSeq) {
-        emit(() -> StoredEntries.synced(node, ioSeq, stored.log.hardState()));
     }
 
     @Override
@@ -314,10 +309,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
         return group.service.model;
     }
 
-    void checkForStall() {
-        protocol.onTurnEnded();
-    }
-
     @Override
     public boolean beforeReceived(Message message) {
         return running;
@@ -326,11 +317,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     @Override
     public void onReceived(Message message) {
         turns.onReceived(message);
-    }
-
-    @Override
-    public Oracles oracles() {
-        return oracles;
     }
 
     @Override

@@ -95,7 +95,7 @@ final class TurnMonitor implements TurnObserver {
     @Override
     public void onStorageResult(StorageResult result) {
         if (result instanceof StorageResult.Persisted persisted) {
-            owner.onPersisted(persisted.ioSeq());
+            owner.emit(() -> StoredEntries.synced(node, persisted.ioSeq(), owner.stored.log.hardState()));
             while (!writes.isEmpty() && writes.peek().ioSeq() <= persisted.ioSeq()) {
                 conformance.onSynced(writes.remove().submittedNanos());
             }
@@ -141,7 +141,7 @@ final class TurnMonitor implements TurnObserver {
             group.onChange();
             return;
         }
-        owner.checkForStall();
+        owner.protocol.onTurnEnded();
         if (++group.turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node, replica.core(), group);
         }

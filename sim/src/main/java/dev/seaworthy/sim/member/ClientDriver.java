@@ -46,10 +46,8 @@ final class ClientDriver implements ClientWorld {
         // Requests travel over connections, which never duplicate them.
         int from = endpoint(request.client());
         int copies = world.network().route(world.now(), from, node, identity(request), REQUEST_BYTES);
-        if (world.isTraced()) {
-            world.emit(new ClientEvent.RequestSent(
-                    request.client(), request.operation(), request.attempt(), node, arrivesNanos(copies)));
-        }
+        world.emit(() -> new ClientEvent.RequestSent(
+                request.client(), request.operation(), request.attempt(), node, arrivesNanos(copies)));
         if (copies > 0) {
             world.schedule(
                     world.network().deliveryNanos(0),
@@ -215,16 +213,14 @@ final class ClientDriver implements ClientWorld {
         pending.service().onReply(reply);
         int copies = world.network()
                 .route(world.now(), node.id, endpoint(request.client()), identity(request), REQUEST_BYTES);
-        if (world.isTraced()) {
-            world.emit(new ClientEvent.AnswerSent(
-                    request.client(),
-                    request.operation(),
-                    request.attempt(),
-                    node.id,
-                    reply.kind() == ClientReply.Kind.ANSWERED,
-                    ReplyFormatter.of(request, reply),
-                    arrivesNanos(copies)));
-        }
+        world.emit(() -> new ClientEvent.AnswerSent(
+                request.client(),
+                request.operation(),
+                request.attempt(),
+                node.id,
+                reply.kind() == ClientReply.Kind.ANSWERED,
+                ReplyFormatter.of(request, reply),
+                arrivesNanos(copies)));
         for (int i = 0; i < copies; i++) {
             world.schedule(
                     world.network().deliveryNanos(i),

@@ -46,9 +46,7 @@ final class LogDevice {
 
     void onSubmitted(StorageBatch batch) {
         reads.written(node.core().configuration().members());
-        if (world.isTraced()) {
-            world.emit(StoredEntries.submitted(node.id, batch, cluster.history::describe));
-        }
+        world.emit(() -> StoredEntries.submitted(node.id, batch, cluster.history::describe));
     }
 
     /** The replica asks for entries. */
@@ -100,10 +98,8 @@ final class LogDevice {
                         batch.entries().get(batch.entries().size() - 1).index();
             }
             cluster.oracles.onDurable(node.id);
-            if (world.isTraced()) {
-                world.emit(
-                        StoredEntries.synced(node.id, ioSeq, storage.durable().hardState()));
-            }
+            world.emit(
+                    () -> StoredEntries.synced(node.id, ioSeq, storage.durable().hardState()));
             node.monitor.synced(submittedNanos);
             onDurable.run();
             cluster.onEvent(TriggerEvent.SYNC_DONE, node.id);

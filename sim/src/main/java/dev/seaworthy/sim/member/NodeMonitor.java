@@ -19,7 +19,6 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.network.MessageIdentity;
 import dev.seaworthy.sim.oracle.ForkOracle;
-import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
@@ -87,11 +86,6 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         arrived = new ArrivedFrames(world, node.id);
         protocol = new ProtocolMonitor(world, node.member(), restored.hardState(), this, world);
         return protocol;
-    }
-
-    @Override
-    public Oracles oracles() {
-        return cluster.oracles;
     }
 
     @Override

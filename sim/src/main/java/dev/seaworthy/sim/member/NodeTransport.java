@@ -5,7 +5,6 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.link.OutboundFrame;
-import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -96,12 +95,8 @@ final class NodeTransport implements Transport {
 
     /** Without newer capabilities, which would change the fate of every frame in a saved scenario. */
     private int checksumOf(ByteBuffer frame) {
-        try {
-            int capabilities = process.capabilities() & ~(Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES);
-            return ServiceFrame.decode(frame).encode(capabilities)[0].getInt(Integer.BYTES);
-        } catch (FrameException e) {
-            throw new IllegalStateException("a replica has sent a malformed frame", e);
-        }
+        int capabilities = process.capabilities() & ~(Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES);
+        return InFlightFrame.decodeSent(frame).encode(capabilities)[0].getInt(Integer.BYTES);
     }
 
     private void enqueue(int to, Outgoing frame) {

@@ -183,11 +183,6 @@ final class OperatorDriver implements OperatorWorld {
     }
 
     @Override
-    public String names(List<Member> members) {
-        return EventEmitter.names(members);
-    }
-
-    @Override
     public void emit(Supplier<RunEvent> event) {
         world.emit(event);
     }

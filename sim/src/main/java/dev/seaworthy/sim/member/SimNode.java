@@ -12,6 +12,7 @@ import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.disk.BackingStoreException;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -169,14 +170,11 @@ final class SimNode implements Node {
             process.restore(restored);
         } catch (StoreException | IllegalArgumentException | BackingStoreException e) {
             world.onThrown(e);
-            world.report(
-                    "Recovery", "CANNOT_START", node(id), " cannot start from the data on its disk: ", e.getMessage());
+            report("CANNOT_START", " cannot start from the data on its disk: ", e.getMessage());
             return;
         }
-        if (world.isTraced()) {
-            world.emit(
-                    StoredEntries.started(id, storage.durable().withAllPayloads(restored), cluster.history::describe));
-        }
+        world.emit(() ->
+                StoredEntries.started(id, storage.durable().withAllPayloads(restored), cluster.history::describe));
         process.start();
         noteConfiguration();
         storage.checkFreeSpace();
@@ -313,19 +311,10 @@ final class SimNode implements Node {
             Restored restored = storage.open();
             process = new NodeProcess(this, cluster, ++incarnation);
             process.restore(restored);
-            world.report(
-                    "Recovery",
-                    "OLD_DATABASE_UNNOTICED",
-                    node(id),
-                    " starts with a database that is behind its snapshot");
+            report("OLD_DATABASE_UNNOTICED", " starts with a database that is behind its snapshot");
         } catch (IllegalArgumentException refusal) {
             if (!String.valueOf(refusal.getMessage()).contains("replace this member")) {
-                world.report(
-                        "Recovery",
-                        "CANNOT_START",
-                        node(id),
-                        " does not name its old database, but: ",
-                        refusal.getMessage());
+                report("CANNOT_START", " does not name its old database, but: ", refusal.getMessage());
             }
             world.emit(() -> new MachineEvent.StartRefused(id, refusal.getMessage()));
         }
@@ -428,5 +417,9 @@ final class SimNode implements Node {
     /** The reading of the machine's clock. */
     long localNow() {
         return clock().now();
+    }
+
+    private void report(String code, Object... story) {
+        world.report("Recovery", code, node(id), Sentence.of(story));
     }
 }

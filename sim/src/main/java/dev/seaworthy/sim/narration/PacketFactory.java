@@ -9,10 +9,10 @@ import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.nio.ByteBuffer;
-import java.util.Locale;
 
 /** Describes messages for events. For one message. */
 public final class PacketFactory implements Message.Handler {
@@ -43,10 +43,8 @@ public final class PacketFactory implements Message.Handler {
     /** The type of an undamaged message between extensions, in words. */
     public static String extensionType(ByteBuffer frame) {
         try {
-            return ExtensionMessage.read(ServiceFrame.decode(frame).body())
-                    .name()
-                    .toLowerCase(Locale.ROOT)
-                    .replace('_', ' ');
+            return Sentence.spaced(
+                    ExtensionMessage.read(ServiceFrame.decode(frame).body()));
         } catch (FrameException e) {
             throw new IllegalArgumentException("a replica has sent a damaged frame", e);
         }

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.network;
 
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import java.nio.ByteBuffer;
@@ -35,5 +37,14 @@ public final class InFlightFrame {
             whole.put(part.duplicate());
         }
         return whole.flip();
+    }
+
+    /** Decodes a service frame that has not been on the network yet. */
+    public static ServiceFrame decodeSent(ByteBuffer frame) {
+        try {
+            return ServiceFrame.decode(frame);
+        } catch (FrameException e) {
+            throw new IllegalStateException("a replica has sent a malformed frame", e);
+        }
     }
 }

@@ -38,13 +38,7 @@ record NetworkFaultBurst(
     static NetworkFaultBurst of(Fault fault, int node, long endNanos, long electionTimeoutMaxNanos, KeyedRandom draws) {
         if (fault.kind() == FaultKind.BANDWIDTH) {
             long bytesPerSecond = draws.logUniform(RATE_MIN, RATE_MAX, RandomStream.STORM, fault.id(), SHARE, 0);
-            long waitMaxNanos = draws.logUniform(
-                    electionTimeoutMaxNanos / 10,
-                    electionTimeoutMaxNanos * 3,
-                    RandomStream.STORM,
-                    fault.id(),
-                    STRENGTH,
-                    0);
+            long waitMaxNanos = strength(fault, draws, electionTimeoutMaxNanos / 10, electionTimeoutMaxNanos * 3);
             return new NetworkFaultBurst(fault.id(), fault.kind(), node, endNanos, 0, waitMaxNanos, bytesPerSecond);
         }
         if (fault.kind() == FaultKind.ECHO) {
@@ -56,14 +50,13 @@ record NetworkFaultBurst(
         }
         int ppm =
                 (int) draws.between(DELAYED_MIN_PPM, KeyedRandom.CERTAIN_PPM, RandomStream.STORM, fault.id(), SHARE, 0);
-        long delayMaxNanos = draws.logUniform(
-                DELAY_MIN_NANOS,
-                Math.max(DELAY_MIN_NANOS, DELAY_ELECTION_TIMEOUTS * electionTimeoutMaxNanos),
-                RandomStream.STORM,
-                fault.id(),
-                STRENGTH,
-                0);
+        long longestNanos = Math.max(DELAY_MIN_NANOS, DELAY_ELECTION_TIMEOUTS * electionTimeoutMaxNanos);
+        long delayMaxNanos = strength(fault, draws, DELAY_MIN_NANOS, longestNanos);
         return new NetworkFaultBurst(fault.id(), fault.kind(), node, endNanos, ppm, delayMaxNanos, 0);
+    }
+
+    private static long strength(Fault fault, KeyedRandom draws, long minNanos, long maxNanos) {
+        return draws.logUniform(minNanos, maxNanos, RandomStream.STORM, fault.id(), STRENGTH, 0);
     }
 
     /** How long a bandwidth-limited link needs for so many bytes. */

@@ -11,21 +11,9 @@ import dev.seaworthy.sim.scenario.PartitionShape;
  * The directed links that one partition cuts; see {@link PartitionShape}. Only nodes are split into groups: clients
  * reach both sides of a split, so a deposed leader may still serve them. Immutable.
  */
-public final class Partition {
+public record Partition(PartitionShape shape, int node, int nodes, long group) {
     /** Keys the draw that splits the nodes into two groups. */
     private static final long GROUPS = 1;
-
-    private final PartitionShape shape;
-    private final int node;
-    private final int nodes;
-    private final long group;
-
-    private Partition(PartitionShape shape, int node, int nodes, long group) {
-        this.shape = shape;
-        this.node = node;
-        this.nodes = nodes;
-        this.group = group;
-    }
 
     /**
      * Creates the partition of a fault.

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.sim.event.OperatorEvent;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.scenario.ActionKind;
 import dev.seaworthy.sim.scenario.Manner;
 import dev.seaworthy.sim.scenario.MembershipAction;
@@ -40,7 +41,6 @@ public final class Operator {
 
     private final KeyedRandom draws;
     private final OperatorWorld world;
-    private final int nodes;
     private final long electionNanos;
     private final Deque<Due> due = new ArrayDeque<>();
     private final List<MembershipChange> asked = new ArrayList<>();
@@ -70,7 +70,6 @@ public final class Operator {
     public Operator(Scenario scenario, KeyedRandom draws, OperatorWorld world) {
         this.draws = draws;
         this.world = world;
-        nodes = scenario.nodes();
         transfersAtRest = Boolean.TRUE.equals(scenario.transferAtRest());
         electionNanos = scenario.progressUnitNanos();
     }
@@ -199,7 +198,11 @@ public final class Operator {
                 ? node
                 : 1
                         + (int) draws.below(
-                                nodes, RandomStream.OPERATOR, current.action().id(), NODE, requests);
+                                world.nodes(),
+                                RandomStream.OPERATOR,
+                                current.action().id(),
+                                NODE,
+                                requests);
         open = new OperatorRequest(requests, kind, change, target);
         wake(now + electionNanos * (kind == OperatorRequest.Kind.LOOK ? 1 : 3));
         world.send(askedNode, open);
@@ -237,8 +240,10 @@ public final class Operator {
         asked.add(change);
         world.emit(() -> new OperatorEvent.Asked(
                 node,
-                "to change the voters to " + world.names(target.voters())
-                        + (target.learners().isEmpty() ? "" : " and the learners to " + world.names(target.learners()))
+                "to change the voters to " + EventEmitter.names(target.voters())
+                        + (target.learners().isEmpty()
+                                ? ""
+                                : " and the learners to " + EventEmitter.names(target.learners()))
                         + ", replacing the configuration of entry " + change.expectedIndex()));
         sendRequest(now, node, OperatorRequest.Kind.CHANGE, change, 0);
         if (hasty || stale) {
@@ -259,7 +264,6 @@ public final class Operator {
                 node, "to transfer leadership to " + (target == 0 ? "the best follower" : "n" + target)));
         sendRequest(now, node, OperatorRequest.Kind.TRANSFER, null, target);
         if (current.action().manner() == Manner.HASTY) {
-            open = null;
             finish(now);
         }
     }

@@ -1,8 +1,6 @@
 package dev.seaworthy.sim.operator;
 
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.event.RunEvent;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** What the simulated world provides for the operator. */
@@ -15,9 +13,6 @@ public interface OperatorWorld extends Inventory {
      * passed. Does not affect earlier requests.
      */
     void wakeAt(long atNanos, long token);
-
-    /** The members' names in the timeline, in the given order. */
-    String names(List<Member> members);
 
     /** Notifies the run's listener, if there is one, of what the operator has done. */
     void emit(Supplier<RunEvent> event);

@@ -8,7 +8,6 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
-import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -26,7 +25,6 @@ final class ApplyOracle {
     static final String SNAPSHOT_IS_REPLAY = "SnapshotIsReplay";
 
     private final GhostState ghost;
-    private final EntryTree tree;
     private final CommitOracle commits;
     private final long[] applied;
 
@@ -41,7 +39,6 @@ final class ApplyOracle {
 
     ApplyOracle(GhostState ghost, CommitOracle commits) {
         this.ghost = ghost;
-        this.tree = ghost.tree();
         this.commits = commits;
         applied = new long[ghost.nodes() + 1];
         restoredIndexes = new long[ghost.nodes() + 1];
@@ -126,8 +123,10 @@ final class ApplyOracle {
                     commits.commitIndex(node));
             return false;
         }
-        int committed = commits.at(entry.index());
-        if (tree.term(committed) != entry.term() || !samePayload(committed, entry)) {
+        LogEntry committed = ghost.tree().entry(commits.at(entry.index()));
+        if (committed == null
+                || committed.term() != entry.term()
+                || !Arrays.equals(committed.payload(), entry.payload())) {
             ghost.report(
                     STATE_MACHINE_SAFETY,
                     "APPLIED_ANOTHER_ENTRY",
@@ -136,15 +135,9 @@ final class ApplyOracle {
                     term(entry.term()),
                     " at ",
                     index(entry.index()),
-                    ", where ",
-                    tree.describe(committed),
-                    " is committed");
+                    commits.whatIsCommitted(entry.index()));
         }
         return compare(node, entry, result, digestHigh, digestLow);
-    }
-
-    private boolean samePayload(int committed, LogEntry entry) {
-        return Arrays.equals(tree.entry(committed).payload(), entry.payload());
     }
 
     boolean compare(int node, LogEntry entry, byte[] result, long digestHigh, long digestLow) {

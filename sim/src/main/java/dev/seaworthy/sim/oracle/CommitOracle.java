@@ -6,6 +6,7 @@ import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.NodeLogs;
@@ -61,37 +62,19 @@ final class CommitOracle {
      */
     void standsOn(int node, EntryId covered, String verb) {
         int entry = at(covered.index());
+        Sentence what = Sentence.of(node(node), " ", verb, " a snapshot of ", index(covered.index()));
         if (entry == EntryTree.NONE || tree.term(entry) != covered.term()) {
-            report(
-                    "SNAPSHOT_OF_ANOTHER_ENTRY",
-                    node(node),
-                    " ",
-                    verb,
-                    " a snapshot of ",
-                    index(covered.index()),
-                    ", ",
-                    term(covered.term()),
-                    ", where ",
-                    tree.describe(entry),
-                    " is committed");
+            report("SNAPSHOT_OF_ANOTHER_ENTRY", what, ", ", term(covered.term()), whatIsCommitted(covered.index()));
             return;
         }
         long different = logs.firstDifference(node, committed, (int) covered.index());
         if (different != 0) {
             report(
                     "SNAPSHOT_OVER_ANOTHER_LOG",
-                    node(node),
-                    " ",
-                    verb,
-                    " a snapshot of ",
-                    index(covered.index()),
+                    what,
                     ", but its log has ",
-                    tree.describe(logs.at(node, different)),
-                    " at ",
-                    index(different),
-                    ", where ",
-                    tree.describe(at(different)),
-                    " is committed");
+                    describe(logs.at(node, different), different),
+                    whatIsCommitted(different));
             return;
         }
         commitIndexes[node] = covered.index();
@@ -156,12 +139,9 @@ final class CommitOracle {
                         "COMMITTED_ANOTHER_ENTRY",
                         node(node),
                         " committed ",
-                        tree.describe(entry),
-                        " at ",
-                        index(index),
-                        ", where ",
-                        tree.describe(committed[index]),
-                        " is committed already");
+                        describe(entry, index),
+                        whatIsCommitted(index),
+                        " already");
             }
             return;
         }
@@ -194,9 +174,7 @@ final class CommitOracle {
                 " leads ",
                 term(term),
                 " with ",
-                tree.describe(logs.at(node, index)),
-                " at ",
-                index(index),
+                describe(logs.at(node, index), index),
                 ", where ",
                 tree.describe(committed[index]),
                 " was committed in ",
@@ -211,6 +189,15 @@ final class CommitOracle {
     /** The committed entry at this index; {@link dev.seaworthy.sim.oracle.ghost.EntryTree#NONE} if none is. */
     int at(long index) {
         return index < 1 || index > last ? EntryTree.NONE : committed[(int) index];
+    }
+
+    /** The end of a story about an entry that differs from the committed one. */
+    String whatIsCommitted(long index) {
+        return ", where " + tree.describe(at(index)) + " is committed";
+    }
+
+    private Sentence describe(int entry, long index) {
+        return Sentence.of(tree.describe(entry), " at ", index(index));
     }
 
     long commitIndex(int node) {

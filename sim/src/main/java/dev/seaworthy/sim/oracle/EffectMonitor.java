@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.oracle;
 
 import static dev.seaworthy.sim.event.Sentence.node;
-import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.HaltCode;
@@ -10,7 +9,6 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.sim.event.ProtocolEvent.Halted;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
-import dev.seaworthy.sim.oracle.ghost.MemberName;
 
 /**
  * Passes the effects of the nodes' cores to the oracles. The other effects are checked later: entries when they are
@@ -99,13 +97,7 @@ record EffectMonitor(GhostState ghost, Oracles oracles) {
                         effect.reason().name(),
                         node(node),
                         " received an impossible ",
-                        effect.message().getClass().getSimpleName(),
-                        " from ",
-                        MemberName.in(effect.message().from()),
-                        " in ",
-                        term(effect.message().term()),
-                        ": ",
-                        effect.reason().sentence());
+                        VoteDenialOracle.describe(effect, " from "));
             default -> {
                 // A network may delay and duplicate messages.
             }

@@ -52,24 +52,12 @@ final class ElectionOracle {
             return false;
         }
         long other = leaderOfTerm.get(change.term());
-        if (other == node) {
+        if (other != 0) {
+            Sentence rival = other == node
+                    ? Sentence.of(" a second time")
+                    : Sentence.of(", which ", node(other), " already led");
             ghost.report(
-                    ELECTION_SAFETY,
-                    "ELECTED_TWICE",
-                    node(node),
-                    " became leader of ",
-                    Sentence.term(change.term()),
-                    " a second time");
-        } else if (other != 0) {
-            ghost.report(
-                    ELECTION_SAFETY,
-                    "TWO_LEADERS",
-                    node(node),
-                    " became leader of ",
-                    Sentence.term(change.term()),
-                    ", which ",
-                    node(other),
-                    " already led");
+                    ELECTION_SAFETY, other == node ? "ELECTED_TWICE" : "TWO_LEADERS", won(node, change.term()), rival);
         }
         countVotes(node, change.term());
         leaderOfTerm.put(change.term(), node);
@@ -86,14 +74,16 @@ final class ElectionOracle {
             ghost.report(
                     ELECTED_BY_QUORUM,
                     "TOO_FEW_VOTES",
-                    node(node),
-                    " became leader of ",
-                    Sentence.term(term),
+                    won(node, term),
                     " with the votes of ",
                     ghost.roster().names(voters & electorate.voters()),
                     ", which is not a quorum of ",
                     electorate.describe());
         }
+    }
+
+    private static Sentence won(int node, long term) {
+        return Sentence.of(node(node), " became leader of ", Sentence.term(term));
     }
 
     /** The term the node is in. */

@@ -111,9 +111,7 @@ final class LogOracle {
             ghost.report(
                     LEADER_APPEND_ONLY,
                     "LEADER_INSTALLED_SNAPSHOT",
-                    node(node),
-                    ", leader of ",
-                    term(elections.leadingTerm(node)),
+                    leader(node),
                     ", replaced its own log by a snapshot of ",
                     index(snapshot.last().index()));
         }
@@ -248,13 +246,15 @@ final class LogOracle {
         return Sentence.of(node(node), " ", verb, " the entry of ", index(entry.index()), ", ", term(entry.term()));
     }
 
+    private Sentence leader(int node) {
+        return Sentence.of(node(node), ", leader of ", term(elections.leadingTerm(node)));
+    }
+
     private void reportShortened(int node, long fromIndex, String verb) {
         ghost.report(
                 LEADER_APPEND_ONLY,
                 "LEADER_SHORTENED_LOG",
-                node(node),
-                ", leader of ",
-                term(elections.leadingTerm(node)),
+                leader(node),
                 ", ",
                 verb,
                 " entries of its own log from ",

@@ -92,11 +92,10 @@ final class MembershipOracle {
                     node(node),
                     " reports that the entry of ",
                     index(index),
-                    " completed the change to (",
-                    ghost.roster().describe(change.target()),
-                    "), but the configuration committed there is (",
-                    ghost.roster().describe(reached),
-                    ")");
+                    " completed the change to",
+                    ghost.roster().inParentheses(change.target()),
+                    ", but the configuration committed there is",
+                    ghost.roster().inParentheses(reached));
         }
     }
 
@@ -225,13 +224,11 @@ final class MembershipOracle {
                     node(node),
                     " uses the configuration of ",
                     index(index),
-                    " (",
-                    ghost.roster().describe(configuration),
-                    "), but its log has the configuration of ",
+                    ghost.roster().inParentheses(configuration),
+                    ", but its log has the configuration of ",
                     index(electorate.index()),
-                    " there (",
-                    ghost.roster().describe(electorate.configuration()),
-                    ")");
+                    " there",
+                    ghost.roster().inParentheses(electorate.configuration()));
         }
     }
 
@@ -243,13 +240,10 @@ final class MembershipOracle {
         report(
                 "INVALID_STEP",
                 what(node, after),
-                " (",
-                ghost.roster().describe(after.configuration()),
-                "), which is not a valid step from ",
+                ghost.roster().inParentheses(after.configuration()),
+                ", which is not a valid step from ",
                 before.describe(),
-                " (",
-                ghost.roster().describe(before.configuration()),
-                ")");
+                ghost.roster().inParentheses(before.configuration()));
     }
 
     private void report(String code, Object... story) {

@@ -7,6 +7,7 @@ import static dev.seaworthy.sim.event.Sentence.term;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -68,8 +69,7 @@ final class PersistBeforeSendOracle {
                 MemberName.in(candidate),
                 " in ",
                 term(term),
-                " while its disk held ",
-                describe(durable));
+                whileHolding(durable));
     }
 
     /** The node reports that it durably holds everything that a snapshot covers. */
@@ -83,8 +83,7 @@ final class PersistBeforeSendOracle {
                     term(reply.term()),
                     " that it has the snapshot of ",
                     index(reply.last().index()),
-                    " while its disk held ",
-                    describe(durable));
+                    whileHolding(durable));
         } else if (!ghost.holds(node, reply.last().index(), reply.last().term())) {
             report(
                     "SNAPSHOT_NOT_DURABLE",
@@ -106,8 +105,7 @@ final class PersistBeforeSendOracle {
                     index(reply.index()),
                     " in ",
                     term(reply.term()),
-                    " while its disk held ",
-                    describe(durable));
+                    whileHolding(durable));
         } else if (elections.term(node) <= reply.term()) {
             checkAgainstOwnLog(node, reply);
         } else if (durable.term() == reply.term()) {
@@ -117,15 +115,7 @@ final class PersistBeforeSendOracle {
 
     private void checkAgainstOwnLog(int node, Message.AppendEntriesReply reply) {
         if (reply.index() > logs.last(node)) {
-            report(
-                    "ACK_BEYOND_LOG",
-                    node(node),
-                    " acknowledged ",
-                    index(reply.index()),
-                    " to ",
-                    MemberName.in(reply.to()),
-                    ", but its log ends at ",
-                    logs.last(node));
+            report("ACK_BEYOND_LOG", acknowledgment(node, reply), ", but its log ends at ", logs.last(node));
             return;
         }
         long base = logs.base(node);
@@ -167,11 +157,7 @@ final class PersistBeforeSendOracle {
         long durable = ghost.disks().termAt(node, index);
         report(
                 "ACK_NOT_DURABLE",
-                node(node),
-                " acknowledged ",
-                index(reply.index()),
-                " to ",
-                MemberName.in(reply.to()),
+                acknowledgment(node, reply),
                 " in ",
                 term(reply.term()),
                 " while its disk held ",
@@ -182,8 +168,12 @@ final class PersistBeforeSendOracle {
                 term(term));
     }
 
-    private String describe(HardState state) {
-        return "term " + state.term()
+    private static Sentence acknowledgment(int node, Message.AppendEntriesReply reply) {
+        return Sentence.of(node(node), " acknowledged ", index(reply.index()), " to ", MemberName.in(reply.to()));
+    }
+
+    private static String whileHolding(HardState state) {
+        return " while its disk held term " + state.term()
                 + (state.votedFor() == null ? " and no vote" : " and a vote for " + MemberName.of(state.votedFor()));
     }
 

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -84,7 +85,7 @@ final class RecoveryOracle {
         if (hasLost[node] && !state.recovering()) {
             report(
                     "LOSS_NOT_RECOVERED",
-                    node(node),
+                    node,
                     " lost entries that it may have acknowledged, but starts without recovering them");
         }
         hasLost[node] = false;
@@ -143,14 +144,7 @@ final class RecoveryOracle {
             return;
         }
         if (state.incarnation() != before.incarnation() || state.recovering() && !before.recovering()) {
-            report(
-                    "RECOVERY_CHANGED",
-                    node(node),
-                    " went from ",
-                    describe(before),
-                    " to ",
-                    describe(state),
-                    " while it ran");
+            report("RECOVERY_CHANGED", node, " went from ", describe(before), " to ", describe(state), " while it ran");
         }
         boolean hasVoted = state.votedFor() != null
                 && (state.term() != before.term() || !state.votedFor().equals(before.votedFor()));
@@ -172,7 +166,7 @@ final class RecoveryOracle {
         if (leader == 0) {
             report(
                     "RECOVERED_WITHOUT_LEADER",
-                    node(node),
+                    node,
                     " stopped recovering in ",
                     term(state.term()),
                     ", which never had a leader");
@@ -180,7 +174,7 @@ final class RecoveryOracle {
             if (knownIncarnation[leader][member] < state.incarnation()) {
                 report(
                         "RECOVERED_UNHEARD",
-                        node(node),
+                        node,
                         " stopped recovering although ",
                         node(leader),
                         ", leader of ",
@@ -195,7 +189,7 @@ final class RecoveryOracle {
         if (missing != 0) {
             report(
                     "RECOVERED_WITHOUT_COMMITTED",
-                    node(node),
+                    node,
                     " stopped recovering although its disk does not hold the committed entry of ",
                     index(missing),
                     " again, which it had lost");
@@ -207,7 +201,7 @@ final class RecoveryOracle {
         if (entry != EntryTree.NONE && !ghost.holds(node, index, ghost.tree().term(entry))) {
             report(
                     "RECOVERED_TOO_EARLY",
-                    node(node),
+                    node,
                     " stopped recovering although its disk does not hold ",
                     index(index),
                     ", up to which ",
@@ -218,19 +212,14 @@ final class RecoveryOracle {
 
     void roleChanged(int node, RoleName role) {
         if (role != RoleName.FOLLOWER && isRecovering(node)) {
-            report("ROLE_WHILE_RECOVERING", node(node), " became ", role, " although it is recovering");
+            report("ROLE_WHILE_RECOVERING", node, " became ", role, " although it is recovering");
         }
     }
 
     /** The node asks for votes or pre-votes. */
     void onCampaign(int node, long term) {
         if (isRecovering(node)) {
-            report(
-                    "CAMPAIGN_WHILE_RECOVERING",
-                    node(node),
-                    " campaigns for ",
-                    term(term),
-                    " although it is recovering");
+            report("CAMPAIGN_WHILE_RECOVERING", node, " campaigns for ", term(term), " although it is recovering");
         }
     }
 
@@ -246,7 +235,7 @@ final class RecoveryOracle {
         if (isRecovering(node)) {
             report(
                     "VOTE_WHILE_RECOVERING",
-                    node(node),
+                    node,
                     " gives ",
                     MemberName.in(candidate),
                     " ",
@@ -260,7 +249,7 @@ final class RecoveryOracle {
         if (incarnation != ghost.hardState(node).incarnation()) {
             report(
                     "WRONG_INCARNATION",
-                    node(node),
+                    node,
                     " of incarnation ",
                     ghost.hardState(node).incarnation(),
                     " answers its leader with incarnation ",
@@ -272,7 +261,7 @@ final class RecoveryOracle {
         return "incarnation " + state.incarnation() + (state.recovering() ? ", recovering" : "");
     }
 
-    private void report(String code, Object... story) {
-        ghost.report(RECOVERY, code, story);
+    private void report(String code, int node, Object... story) {
+        ghost.report(RECOVERY, code, node(node), Sentence.of(story));
     }
 }

@@ -70,9 +70,7 @@ final class SnapshotOracle {
         if (index > applications.appliedIndex(node)) {
             report(
                     "SAVED_AHEAD",
-                    node(node),
-                    " saved a snapshot of ",
-                    index(index),
+                    did(node, "saved", snapshot),
                     ", but had only applied ",
                     index(applications.appliedIndex(node)));
         }
@@ -90,12 +88,7 @@ final class SnapshotOracle {
     void compacted(int node, SnapshotMeta snapshot) {
         check(node, snapshot, "compacts its log after");
         if (!snapshot.equals(saved[node]) && !snapshot.equals(received[node])) {
-            report(
-                    "COMPACTED_BEFORE_DURABLE",
-                    node(node),
-                    " compacts its log after a snapshot of ",
-                    index(snapshot.last().index()),
-                    " that is not durable");
+            report("COMPACTED_BEFORE_DURABLE", did(node, "compacts its log after", snapshot), " that is not durable");
         }
         stands[node] = snapshot;
     }
@@ -107,17 +100,13 @@ final class SnapshotOracle {
         if (!snapshot.equals(received[node])) {
             report(
                     "INSTALLED_INCOMPLETE",
-                    node(node),
-                    " installs a snapshot of ",
-                    index(index),
+                    did(node, "installs", snapshot),
                     " that has not arrived complete and undamaged");
         }
         if (index <= commits.commitIndex(node)) {
             report(
                     "INSTALLED_OVER_COMMITTED",
-                    node(node),
-                    " installs a snapshot of ",
-                    index(index),
+                    did(node, "installs", snapshot),
                     ", but has committed up to ",
                     index(commits.commitIndex(node)),
                     " itself");
@@ -159,9 +148,7 @@ final class SnapshotOracle {
         if (term != 0 && ghost.tree().predecessor(next) != ghost.tree().find(last.index(), last.term())) {
             report(
                     "KEPT_FOREIGN_ENTRY",
-                    node(node),
-                    " installed a snapshot of ",
-                    index(last.index()),
+                    did(node, "installed", snapshot),
                     ", but kept an entry of ",
                     term(term),
                     " after it that never followed it in any log");
@@ -174,12 +161,7 @@ final class SnapshotOracle {
         EntryId last = snapshot.last();
         int entry = commits.at(last.index());
         if (entry == EntryTree.NONE || tree.term(entry) != last.term()) {
-            report(
-                    "SNAPSHOT_OF_ANOTHER_ENTRY",
-                    what(node, verb, last),
-                    ", where ",
-                    tree.describe(entry),
-                    " is committed");
+            report("SNAPSHOT_OF_ANOTHER_ENTRY", what(node, verb, snapshot), commits.whatIsCommitted(last.index()));
             return;
         }
         QuorumConfiguration electorate = tree.electorate(entry);
@@ -187,21 +169,19 @@ final class SnapshotOracle {
                 || !snapshot.configuration().equals(electorate.configuration())) {
             report(
                     "WRONG_CONFIGURATION",
-                    what(node, verb, last),
+                    what(node, verb, snapshot),
                     " with the configuration of ",
                     index(snapshot.configurationIndex()),
-                    " (",
-                    ghost.roster().describe(snapshot.configuration()),
-                    "), but the configuration of ",
+                    ghost.roster().inParentheses(snapshot.configuration()),
+                    ", but the configuration of ",
                     index(electorate.index()),
-                    " (",
-                    ghost.roster().describe(electorate.configuration()),
-                    ") is in force there");
+                    ghost.roster().inParentheses(electorate.configuration()),
+                    " is in force there");
         }
         if (snapshot.timeNanos() != tree.entry(entry).timeNanos()) {
             report(
                     "WRONG_CLUSTER_TIME",
-                    what(node, verb, last),
+                    what(node, verb, snapshot),
                     " with cluster time ",
                     snapshot.timeNanos(),
                     " ns, but the entry has ",
@@ -212,7 +192,7 @@ final class SnapshotOracle {
         if (!first.equals(snapshot)) {
             report(
                     "CONTENTS_DIFFER",
-                    what(node, verb, last),
+                    what(node, verb, snapshot),
                     " whose content differs from the first snapshot of that index: ",
                     content(snapshot),
                     " instead of ",
@@ -226,8 +206,13 @@ final class SnapshotOracle {
                 + Long.toHexString(snapshot.digestLow());
     }
 
-    private static Sentence what(int node, String verb, EntryId last) {
-        return Sentence.of(node(node), " ", verb, " a snapshot of ", index(last.index()), ", ", term(last.term()));
+    private static Sentence what(int node, String verb, SnapshotMeta snapshot) {
+        return Sentence.of(did(node, verb, snapshot), ", ", term(snapshot.last().term()));
+    }
+
+    private static Sentence did(int node, String verb, SnapshotMeta snapshot) {
+        return Sentence.of(
+                node(node), " ", verb, " a snapshot of ", index(snapshot.last().index()));
     }
 
     private void report(String code, Object... story) {

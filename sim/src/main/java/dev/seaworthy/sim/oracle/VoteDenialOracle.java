@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -77,18 +78,16 @@ final class VoteDenialOracle {
                 || effect.reason() == Reason.NOT_ADDRESSED
                 || effect.reason() == Reason.HALTED;
         if (!lawful) {
-            ghost.report(
-                    VOTE_DENIED,
-                    "DROPPED",
-                    node(node),
-                    " dropped a ",
-                    effect.message().getClass().getSimpleName(),
-                    " of ",
-                    MemberName.in(effect.message().from()),
-                    " in ",
-                    term(effect.message().term()),
-                    ": ",
-                    effect.reason().sentence());
+            ghost.report(VOTE_DENIED, "DROPPED", node(node), " dropped a ", describe(effect, " of "));
         }
+    }
+
+    /** An ignored message, its sender after the preposition, and the reason. */
+    static Sentence describe(Effect.Ignore effect, String preposition) {
+        Message message = effect.message();
+        String type = message.getClass().getSimpleName();
+        String reason = effect.reason().sentence();
+        return Sentence.of(
+                type, preposition, MemberName.in(message.from()), " in ", term(message.term()), ": ", reason);
     }
 }

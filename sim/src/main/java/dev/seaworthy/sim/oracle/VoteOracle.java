@@ -52,28 +52,8 @@ final class VoteOracle {
             return;
         }
         durable[node] = state;
-        if (state.term() < before.term()) {
-            ghost.report(
-                    TERM_IS_MONOTONIC,
-                    "TERM_WENT_BACK",
-                    "the term on the disk of ",
-                    node(node),
-                    " went back from ",
-                    before.term(),
-                    " to ",
-                    state.term());
-        }
-        if (state.incarnation() < before.incarnation()) {
-            ghost.report(
-                    TERM_IS_MONOTONIC,
-                    "INCARNATION_WENT_BACK",
-                    "the incarnation on the disk of ",
-                    node(node),
-                    " went back from ",
-                    before.incarnation(),
-                    " to ",
-                    state.incarnation());
-        }
+        requireMonotonic("TERM_WENT_BACK", node, "term", before.term(), state.term());
+        requireMonotonic("INCARNATION_WENT_BACK", node, "incarnation", before.incarnation(), state.incarnation());
         if (state.term() == before.term() && before.votedFor() != null && state.votedFor() == null) {
             ghost.report(
                     ONE_VOTE_PER_TERM,
@@ -90,6 +70,13 @@ final class VoteOracle {
             if (state.votedFor().equals(ghost.roster().memberOn(node))) {
                 count(node, state.term(), state.votedFor());
             }
+        }
+    }
+
+    private void requireMonotonic(String code, int node, String what, long before, long now) {
+        if (now < before) {
+            String change = " went back from " + before + " to " + now;
+            ghost.report(TERM_IS_MONOTONIC, code, "the ", what, " on the disk of ", node(node), change);
         }
     }
 

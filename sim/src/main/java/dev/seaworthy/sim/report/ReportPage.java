@@ -6,6 +6,7 @@ import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.CrashViolation;
 import dev.seaworthy.sim.event.RunEnded;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.shrink.FaultNecessity;
@@ -54,18 +55,14 @@ public final class ReportPage {
     private static String of(Recording recording, RunFindings findings, Model<?> model, boolean listsCalls) {
         Optional<HistoryConflict> conflict =
                 findings.violation().isPresent() ? HistoryConflict.in(recording, model) : Optional.empty();
-        return page(
-                recording,
-                conflict,
-                findings.violation().isPresent() ? timed(recording, findings) : findings,
-                listsCalls);
+        return page(recording, conflict, timed(recording, findings), listsCalls);
     }
 
     /** Sets the time of a crash, which the run does not know, to that of the last event. */
     private static RunFindings timed(Recording recording, RunFindings findings) {
-        Violation violation = findings.violation().orElseThrow();
+        Violation violation = findings.violation().orElse(null);
         List<Recording.Event> events = recording.events();
-        if (violation.atNanos() > 0 || events.isEmpty()) {
+        if (violation == null || violation.atNanos() > 0 || events.isEmpty()) {
             return findings;
         }
         long atNanos = events.get(events.size() - 1).atNanos();
@@ -233,7 +230,7 @@ public final class ReportPage {
         if (trigger == null) {
             return "at " + Story.millis(fault.atNanos()) + " ms";
         }
-        String event = trigger.event().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String event = Sentence.spaced(trigger.event());
         return (trigger.delayNanos() == 0 ? "" : Story.millis(trigger.delayNanos()) + " ms after ") + "“" + event
                 + "” on "
                 + (trigger.node() == 0 ? "any node" : "n" + trigger.node())

@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.schedule;
 
-import java.util.Locale;
+import dev.seaworthy.sim.event.Sentence;
 
 /** What may happen only a bounded number of times in a schedule, on all nodes together. */
 public enum Allowance {
@@ -32,6 +32,6 @@ public enum Allowance {
 
     /** Its name in words. */
     public String describe() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return Sentence.spaced(this);
     }
 }

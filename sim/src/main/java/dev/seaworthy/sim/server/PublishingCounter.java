@@ -8,7 +8,6 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ActionKind;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import dev.seaworthy.sim.server.oracle.EventOracle;
-import dev.seaworthy.sim.server.oracle.ServerOracles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,24 +19,11 @@ import java.util.List;
  * A {@link CounterMachine} that also publishes events and schedules timers. The first replica to apply an entry reports
  * these calls to the oracles; the others must reach the same digest.
  */
-final class PublishingCounter implements InMemoryStateMachine {
+record PublishingCounter(CounterMachine counter, Environment world, int version, boolean reports)
+        implements InMemoryStateMachine {
     private static final int TIMERS = 4;
     private static final List<ActionKind> REMOVALS =
             List.of(ActionKind.REMOVE, ActionKind.REPLACE, ActionKind.SWAP, ActionKind.REPLACE_UNREADY);
-
-    private final CounterMachine counter;
-    private final Environment world;
-    private final ServerOracles oracles;
-    private final int version;
-    private final boolean reports;
-
-    PublishingCounter(CounterMachine counter, Environment world, int version, boolean reports) {
-        this.counter = counter;
-        this.world = world;
-        oracles = world.oracles();
-        this.version = version;
-        this.reports = reports;
-    }
 
     /** Returns the version of a process that starts, and tells it to the oracles. */
     static int startVersion(Environment world, int node, int incarnation) {
@@ -65,27 +51,27 @@ final class PublishingCounter implements InMemoryStateMachine {
         if (draws.percent(75)) {
             long delayNanos = draws.between(0, world.spec().application().delayNanosMax());
             context.schedule(timer, Duration.ofNanos(delayNanos));
-            report(context, () -> oracles.timers().scheduled(timer, context.timeNanos() + delayNanos));
+            report(context, () -> world.oracles().timers().scheduled(timer, context.timeNanos() + delayNanos));
         } else {
             context.cancel(timer);
-            report(context, () -> oracles.timers().cancelled(timer));
+            report(context, () -> world.oracles().timers().cancelled(timer));
         }
         return counter.apply(context.index(), context.timeNanos(), command);
     }
 
     @Override
     public void onTimer(CommandContext context, String timerId) {
-        report(context, () -> oracles.timers().fired(timerId, context.timeNanos()));
+        report(context, () -> world.oracles().timers().fired(timerId, context.timeNanos()));
         publish(context, EventOracle.topic(1), timerId.getBytes(StandardCharsets.US_ASCII));
     }
 
     private void publish(CommandContext context, String topic, byte[] payload) {
         context.publish(topic, payload);
-        report(context, () -> oracles.events().published(context.index(), topic, payload));
+        report(context, () -> world.oracles().events().published(context.index(), topic, payload));
     }
 
     private void report(CommandContext context, Runnable call) {
-        if (reports && context.index() > oracles.log().latest().index()) {
+        if (reports && context.index() > world.oracles().log().latest().index()) {
             call.run();
         }
     }

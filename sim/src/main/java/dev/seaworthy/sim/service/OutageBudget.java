@@ -25,7 +25,6 @@ final class OutageBudget {
 
     private final World world;
     private final ServiceModel service;
-    private final ReplicaSet replicas;
     private final List<String> outages = new ArrayList<>();
     private long renewedNanos;
     private long disturbances;
@@ -33,7 +32,6 @@ final class OutageBudget {
     OutageBudget(World world, ServiceModel service) {
         this.world = world;
         this.service = service;
-        replicas = service.replicas;
     }
 
     void renew() {
@@ -108,6 +106,6 @@ final class OutageBudget {
     }
 
     private void report(String property, String code, Object... story) {
-        replicas.report(new FailureSignature(property, code), story);
+        service.replicas.report(new FailureSignature(property, code), story);
     }
 }

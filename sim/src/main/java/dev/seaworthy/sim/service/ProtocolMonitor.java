@@ -30,8 +30,6 @@ import java.util.function.ToLongFunction;
 public final class ProtocolMonitor implements ReplicaObserver {
     /** The process and the group around the replica. Its own checks follow those of this class. */
     public interface Owner extends ReplicaObserver {
-        Oracles oracles();
-
         ServiceModel service();
 
         ProtocolTriggers triggers();
@@ -75,7 +73,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     public ProtocolMonitor(World world, Member member, HardState found, Owner owner, ViolationSink sink) {
         this.owner = owner;
         node = (int) member.nodeId();
-        oracles = owner.oracles();
+        oracles = owner.service().replicas.oracles();
         progress = owner.service().monitor();
         progress.onApplied(node, 0);
         clock = world.machine(node).clock();

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Describes a failure in one paragraph: the faults, votes, leaders and commits that led to the violation, in order and
@@ -212,11 +213,8 @@ public final class Story {
                 named.addAll(clause.did().names());
             }
         }
-        List<Integer> order = new ArrayList<>();
-        for (int i = 0; i < clauses.size(); i++) {
-            order.add(i);
-        }
         int count = clauses.size();
+        List<Integer> order = new ArrayList<>(IntStream.range(0, count).boxed().toList());
         order.sort(Comparator.comparingInt(
                         (Integer i) -> -relevance(clauses.get(i), named, violation, i * LATE_MAX / count))
                 .thenComparing(Comparator.reverseOrder()));
@@ -231,9 +229,7 @@ public final class Story {
         if (faults.size() <= FAULT_CLAUSES_MAX) {
             kept.addAll(faults);
         }
-        List<Clause> chosen = new ArrayList<>();
-        kept.forEach(i -> chosen.add(clauses.get(i)));
-        return chosen;
+        return kept.stream().map(clauses::get).toList();
     }
 
     private static boolean isFault(Clause clause) {

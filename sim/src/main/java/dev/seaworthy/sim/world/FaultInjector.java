@@ -134,15 +134,19 @@ public final class FaultInjector {
 
     /** Ends the active faults of a cluster whose processes have all ended, without starting any. */
     void cancelActive() {
+        for (Active fault : clearActive()) {
+            world.emit(() -> new FaultEvent.Ended(fault.struck()));
+            victims(fault.node()).forEach(id -> repair(fault.fault().kind(), id));
+        }
+    }
+
+    private List<Active> clearActive() {
         List<Active> ended = List.copyOf(active.values());
         active.clear();
         lasting = null;
         world.network().endAll();
         world.diskTimes.endAll();
-        for (Active fault : ended) {
-            world.emit(() -> new FaultEvent.Ended(fault.struck()));
-            victims(fault.node()).forEach(id -> repair(fault.fault().kind(), id));
-        }
+        return ended;
     }
 
     private boolean begin(int i, int node) {
@@ -338,14 +342,10 @@ public final class FaultInjector {
     /** From now on all nodes run the newest release, and all disks and links work. */
     private void heal() {
         healed = true;
-        List<Active> ended = List.copyOf(active.values());
-        active.clear();
-        lasting = null;
+        List<Active> ended = clearActive();
         // A paused process runs below, and may still report one of them.
         ended.forEach(it -> endedNanos.put(it.fault().kind(), world.now()));
         world.emit(FaultEvent.Healed::new);
-        world.network().endAll();
-        world.diskTimes.endAll();
         victims(0).forEach(id -> {
             Node node = cluster.node(id);
             disarm(id);

@@ -195,11 +195,6 @@ class OperatorTest {
         }
 
         @Override
-        public String names(List<Member> members) {
-            return members.toString();
-        }
-
-        @Override
         public void emit(Supplier<RunEvent> event) {
             assertEquals("op", event.get().place());
         }

@@ -10,18 +10,11 @@ import java.util.function.Predicate;
 /**
  * Judges the failure of one of the operator's calls: a refusal must be true, and a host that must serve has no other.
  */
-final class AdminOracle {
-    private final ClientNetwork network;
-    private final int node;
-    private final String name;
-    private final long arrivedNanos;
+record AdminOracle(ClientNetwork network, int node, String name, long arrivedNanos) {
 
     /** Creates the oracle of a call that arrives now. */
     AdminOracle(ClientNetwork network, int node, String name) {
-        this.network = network;
-        this.node = node;
-        this.name = name;
-        arrivedNanos = network.world.now();
+        this(network, node, name, network.world.now());
     }
 
     /**

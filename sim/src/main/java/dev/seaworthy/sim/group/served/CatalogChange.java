@@ -7,9 +7,9 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -118,6 +118,6 @@ public record CatalogChange(Verb verb, long groupId, List<Long> nodeIds) {
 
     @Override
     public String toString() {
-        return verb.name().toLowerCase(Locale.ROOT).replace('_', ' ') + (nodeIds.isEmpty() ? "" : " " + nodeIds);
+        return Sentence.spaced(verb) + (nodeIds.isEmpty() ? "" : " " + nodeIds);
     }
 }

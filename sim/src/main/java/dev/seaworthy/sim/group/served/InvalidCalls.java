@@ -12,7 +12,6 @@ import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.HostMembership.Applicant;
 import dev.seaworthy.sim.kernel.DrawSequence;
-import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -21,7 +20,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
 /** Calls that no host may execute, whatever its state. It checks that each is refused for the right reason. */
-public final class InvalidCalls {
+public record InvalidCalls(ClientNetwork network) {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
 
     /** No group, node, session or version has this number. */
@@ -29,19 +28,6 @@ public final class InvalidCalls {
 
     /** More than a host remembers. */
     private static final int STRANGERS = 70;
-
-    private final World world;
-    private final ClientNetwork network;
-    private final ServedHosts cluster;
-    private final OperatorCalls calls;
-
-    /** Creates the calls of one run. */
-    public InvalidCalls(ClientNetwork network) {
-        this.network = network;
-        world = network.world;
-        cluster = network.cluster;
-        calls = new OperatorCalls(network);
-    }
 
     /**
      * Makes one call.
@@ -61,17 +47,18 @@ public final class InvalidCalls {
                 "a transfer to no host",
                 "has no replica|is not a voter",
                 (port, done) -> transferToNoHost(port, groupId, done)));
-        calls.repeatable(
-                via, hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all));
+        HostCall<?> call = hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all);
+        new OperatorCalls(network).repeatable(via, call);
     }
 
     /** A host that knows the placement does not redirect this, because the group may have no leader. */
     private void transferToNoHost(ClientPort port, long groupId, Consumer<GroupReply<Long>> done) {
         boolean knowsPlacement = port.host().status(groupId).placement() != null;
-        long arrivedNanos = world.now();
+        long arrivedNanos = network.world.now();
         port.core().replicas().transfer(groupId, UNUSED, done.andThen(reply -> {
             if (knowsPlacement
-                    && (world.now() == arrivedNanos || cluster.excuse(CATALOG, port.node(), arrivedNanos) == null)
+                    && (network.world.now() == arrivedNanos
+                            || network.cluster.excuse(CATALOG, port.node(), arrivedNanos) == null)
                     && reply instanceof GroupReply.Failed<Long> failed
                     && failed.failure() == GroupReply.Failure.NOT_LEADER) {
                 port.report("INVALID_CALL_REDIRECTED", " redirects a transfer to no host");
@@ -81,7 +68,7 @@ public final class InvalidCalls {
 
     /** Makes one call that concerns the hosts. */
     public void makeAboutHosts(int via, DrawSequence draws) {
-        calls.repeatable(via, draws.oneOf(ofHosts()));
+        new OperatorCalls(network).repeatable(via, draws.oneOf(ofHosts()));
     }
 
     private List<HostCall<?>> ofCatalog(long groupId, long node) {
@@ -231,7 +218,7 @@ public final class InvalidCalls {
     /** @param reason a pattern that its refusal contains */
     private <T> HostCall<T> invalid(long groupId, String name, String reason, HostCall.Start<T> start) {
         return new HostCall<>(groupId, false, name, (port, done) -> {
-            cluster.onActivity(CATALOG);
+            network.cluster.onActivity(CATALOG);
             AdminOracle oracle = new AdminOracle(network, port.node(), name);
             start.at(port, reply -> {
                 oracle.check(reply, groupId, Pattern.compile(reason).asPredicate());
@@ -251,7 +238,8 @@ public final class InvalidCalls {
         @Override
         public void onProposalEnded(ProposalOutcome outcome) {
             if (!(outcome instanceof ProposalOutcome.Refused)) {
-                world.report(ServedHosts.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
+                network.world.report(
+                        ServedHosts.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
             }
         }
 

@@ -44,7 +44,7 @@ final class ReplyOracle {
             if (open instanceof Message.AppendEntries append) {
                 check(append, reply);
             } else {
-                process.report(REPLY, "UNASKED", " answers entries that ", MemberName.in(reply.to()), " has not sent");
+                report("UNASKED", " answers entries that ", MemberName.in(reply.to()), " has not sent");
             }
         }
         if (open != null && message.to().equals(open.from())) {
@@ -59,8 +59,7 @@ final class ReplyOracle {
     void onCommit(long commitIndex) {
         if (open instanceof Message.AppendEntries append
                 && (!fits || commitIndex > Math.min(append.leaderCommit(), lastOf(append)))) {
-            process.report(
-                    REPLY,
+            report(
                     "COMMIT_UNPROVEN",
                     " commits ",
                     index(commitIndex),
@@ -71,8 +70,7 @@ final class ReplyOracle {
     /** The replica is done with the last message. */
     void handled() {
         if (open != null) {
-            process.report(
-                    REPLY,
+            report(
                     "NO_REPLY",
                     " does not answer the ",
                     open.getClass().getSimpleName(),
@@ -86,8 +84,7 @@ final class ReplyOracle {
     private void check(Message.AppendEntries append, Message.AppendEntriesReply reply) {
         boolean current = append.term() == reply.term();
         if (reply.success() != fits) {
-            process.report(
-                    REPLY,
+            report(
                     fits ? "FITTING_REFUSED" : "MISFIT_TAKEN",
                     fits ? " refuses" : " takes",
                     " a message of ",
@@ -97,8 +94,7 @@ final class ReplyOracle {
                     fits ? " and fits" : " and does not fit",
                     " its log and its term");
         } else if (reply.readSequence() != (current ? append.readSequence() : 0)) {
-            process.report(
-                    REPLY,
+            report(
                     "WRONG_ROUND",
                     " confirms the read ",
                     reply.readSequence(),
@@ -107,16 +103,14 @@ final class ReplyOracle {
                     ", which it was not asked about");
         } else if (fits
                 && (append.entries().count() == 0 ? reply.index() > lastOf(append) : reply.index() != lastOf(append))) {
-            process.report(
-                    REPLY,
+            report(
                     "WRONG_INDEX",
                     " acknowledges ",
                     index(reply.index()),
                     " for a message that ends at ",
                     index(lastOf(append)));
         } else if (!fits && current && !reply.hint().equals(lastPossibleMatch(append.prev()))) {
-            process.report(
-                    REPLY,
+            report(
                     "WRONG_HINT",
                     " sends its leader back to ",
                     LastEntry.describe(reply.hint()),
@@ -137,5 +131,9 @@ final class ReplyOracle {
 
     private static long lastOf(Message.AppendEntries append) {
         return append.prev().index() + append.entries().count();
+    }
+
+    private void report(String code, Object... story) {
+        process.report(REPLY, code, story);
     }
 }

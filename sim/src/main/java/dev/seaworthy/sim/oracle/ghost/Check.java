@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.oracle.ghost;
 
-import java.util.Locale;
+import dev.seaworthy.sim.event.Sentence;
 
 /** The checks that do not apply to every case. Each counts the cases that it judges, and those that it excuses. */
 public enum Check {
@@ -61,6 +61,6 @@ public enum Check {
 
     /** Its name in results. */
     public String words() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return Sentence.spaced(this);
     }
 }

@@ -82,11 +82,11 @@ public final class MemberRegistry {
         return named.isEmpty() ? "no member" : names(named);
     }
 
-    /** A configuration by its voters and learners. */
-    public String describe(Configuration configuration) {
-        return "voters " + names(configuration.voters())
+    /** The voters and learners of a configuration, in parentheses and after a space. */
+    public String inParentheses(Configuration configuration) {
+        return " (voters " + names(configuration.voters())
                 + (configuration.isJoint() ? "; old voters " + names(configuration.outgoing()) : "")
-                + (configuration.learners().isEmpty() ? "" : "; learners " + names(configuration.learners()));
+                + (configuration.learners().isEmpty() ? "" : "; learners " + names(configuration.learners())) + ")";
     }
 
     private String names(List<Member> these) {

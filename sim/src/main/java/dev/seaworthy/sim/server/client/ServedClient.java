@@ -6,6 +6,7 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.event.ClientEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -19,7 +20,6 @@ import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.server.Environment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 
 /**
@@ -89,8 +89,7 @@ final class ServedClient {
     /** Lends this client's connections to the operator. */
     OperatorSession newOperatorSession(MembershipAction action) {
         Operation operation = operation(workload.operationsPerClient() + 3L + action.id());
-        operation.begin(() -> "as the operator: "
-                + action.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        operation.begin(() -> "as the operator: " + Sentence.spaced(action.kind()));
         return new OperatorSession(operation, libraries.certifiedRoot().channel());
     }
 

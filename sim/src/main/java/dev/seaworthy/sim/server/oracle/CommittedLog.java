@@ -44,7 +44,6 @@ public final class CommittedLog {
             KvCommand command,
             Identity by,
             KvReply reply,
-            int resultBytes,
             KvReference.SavedState moment,
             StoreView store,
             MemberDirectory members,
@@ -72,7 +71,7 @@ public final class CommittedLog {
         reference = new KvReference(limits);
         this.sink = sink;
         states.add(new State(
-                0, null, null, null, 0, reference.now(), new KvStateMachine().view(), records.directory(), 0, 0));
+                0, null, null, null, reference.now(), new KvStateMachine().view(), records.directory(), 0, 0));
     }
 
     static Cause causeOf(KvReply reply) {
@@ -114,7 +113,6 @@ public final class CommittedLog {
                 unsigned,
                 by,
                 expected,
-                result.length,
                 reference.now(),
                 store,
                 records.directory(),
@@ -126,7 +124,7 @@ public final class CommittedLog {
     /** Adds a state that no valid command has caused. Members still estimate the cluster time from it. */
     void appendState(long index, long clusterNanos, StoreView store, long nowNanos) {
         states.add(new State(
-                index, null, null, null, 0, reference.now(), store, records.directory(), clusterNanos, nowNanos));
+                index, null, null, null, reference.now(), store, records.directory(), clusterNanos, nowNanos));
     }
 
     /** The specification, which has executed all commands. */
