@@ -28,8 +28,7 @@ final class GroupCaller {
     /** The numbers of operations from this one on are the subject's closing calls. */
     private static final int CLOSING = 1_000_000;
 
-    private static final WorkloadSpec WORKLOAD =
-            new WorkloadSpec(1, CLOSING, 3, 300_000, 0, 150_000, 1, 1, 1, null, null, null, null);
+    private static final WorkloadSpec WORKLOAD = new WorkloadSpec(1, CLOSING, 3, 300_000, 0, 150_000, 1, 1, 1);
 
     private final World world;
     private final HostCluster cluster;
@@ -51,7 +50,7 @@ final class GroupCaller {
     /** @param sharedPercent how likely it uses the client that other callers, of any group, use too */
     GroupCaller(HostCluster cluster, GroupGhost group, int sharedPercent) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.group = group;
         int id = group.history.addClient();
         script = cluster.subject.script(id, WORKLOAD, group.history.random);

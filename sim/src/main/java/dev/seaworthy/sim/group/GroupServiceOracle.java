@@ -39,7 +39,7 @@ final class GroupServiceOracle implements ReplicaSet {
     GroupServiceOracle(HostCluster cluster, GroupGhost group) {
         this.cluster = cluster;
         this.group = group;
-        world = cluster.world();
+        world = cluster.world;
         model = new ServiceModel(world, this);
         failover = new FailoverOracle(cluster, group);
     }
@@ -86,15 +86,14 @@ final class GroupServiceOracle implements ReplicaSet {
             long chunkNanos = excuse == null
                     ? cluster.host(group.oracles.leader()).process.snapshotRate.sentNanos()
                     : 0;
-            model.obligations()
-                    .pending(
-                            Obligation.MOVE,
-                            List.of(group.placement(), group.oracles.committedConfigurationIndex(), chunkNanos),
-                            excuse,
-                            0,
-                            "the move to the healthy hosts ",
-                            group.placement().hosts(),
-                            " does not go on");
+            model.pending(
+                    Obligation.MOVE,
+                    List.of(group.placement(), group.oracles.committedConfigurationIndex(), chunkNanos),
+                    excuse,
+                    0,
+                    "the move to the healthy hosts ",
+                    group.placement().hosts(),
+                    " does not go on");
         }
     }
 

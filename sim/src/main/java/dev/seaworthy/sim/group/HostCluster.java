@@ -67,7 +67,7 @@ public final class HostCluster implements Cluster, ServedHosts {
     /** The instance of the client library that callers of all groups share. */
     final SimGroupClient sharedClient;
 
-    private final World world;
+    final World world;
     private final Scenario scenario;
     private final StepRunner steps;
     private final HealedPhase healed;
@@ -89,7 +89,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         }
         drill = new DisasterDrill(this);
         catalog = new CatalogOracle(this);
-        timing = new TimingOracle(this);
+        timing = new TimingOracle(world, this);
         Configuration founders = world.initialConfiguration();
         catalogGroup = new GroupGhost(this, GroupCatalog.GROUP_ID, founders);
         groups.put(GroupCatalog.GROUP_ID, catalogGroup);
@@ -101,10 +101,6 @@ public final class HostCluster implements Cluster, ServedHosts {
         GroupOperator operator = new GroupOperator(this);
         steps = new StepRunner(this, operator);
         healed = new HealedPhase(this, operator, steps);
-    }
-
-    World world() {
-        return world;
     }
 
     @Override

@@ -6,16 +6,7 @@ import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.world.World;
 
 /** The simulated cluster as the liveness oracle sees it. */
-final class ClusterSnapshot implements LivenessOracle.Snapshot {
-    private final World world;
-    private final MemberCluster cluster;
-    private final Clients clients;
-
-    ClusterSnapshot(MemberCluster cluster, Clients clients) {
-        this.cluster = cluster;
-        world = cluster.world();
-        this.clients = clients;
-    }
+record ClusterSnapshot(World world, MemberCluster cluster, Clients simulated) implements LivenessOracle.Snapshot {
 
     @Override
     public int nodes() {
@@ -24,48 +15,46 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
 
     @Override
     public int leader() {
-        return cluster.oracles().leader();
+        return cluster.oracles.leader();
     }
 
     @Override
     public int clients() {
-        return clients.size();
+        return simulated.size();
     }
 
     @Override
     public long waitsSince(int client) {
-        return cluster.served() == null
-                ? clients.client(client).waitsSince()
-                : cluster.served().clients().waitsSince(client);
+        return cluster.served == null
+                ? simulated.client(client).waitsSince()
+                : cluster.served.clients.waitsSince(client);
     }
 
     @Override
     public boolean clientsDone() {
-        return cluster.served() == null
-                ? clients.areDone()
-                        && (cluster.application() == null
-                                || cluster.application().finish())
-                : cluster.served().finishClients();
+        return cluster.served == null
+                ? simulated.areDone() && (cluster.application == null || cluster.application.finish())
+                : cluster.served.finishClients();
     }
 
     @Override
     public boolean mustRest(int node) {
-        return cluster.oracles().isMember(node);
+        return cluster.oracles.isMember(node);
     }
 
     @Override
     public long operatorWaitsSince() {
-        return cluster.operatorDriver().waitsSince();
+        return cluster.operatorDriver.operator.waitsSince();
     }
 
     @Override
     public boolean operatorDone() {
-        return cluster.operatorDriver().isDone();
+        return cluster.operatorDriver.operator.isDone();
     }
 
     @Override
     public long committedIndex() {
-        return cluster.oracles().committedIndex();
+        return cluster.oracles.committedIndex();
     }
 
     @Override
@@ -74,11 +63,11 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
         return new LivenessOracle.NodeState(
                 node.appliedIndex(),
                 node.isUp() && node.core().isHalted(),
-                cluster.oracles().isRecovering(id),
+                cluster.oracles.isRecovering(id),
                 world.outcomes().oldestPendingRequest(id),
-                cluster.oracles().logEntries(id),
+                cluster.oracles.logEntries(id),
                 world.machine(id).heldBudget(),
-                node.storage().blobs().count());
+                node.storage.blobs().count());
     }
 
     @Override

@@ -19,7 +19,6 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.network.MessageIdentity;
 import dev.seaworthy.sim.oracle.ForkOracle;
-import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
@@ -45,10 +44,10 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     private ArrivedFrames arrived;
     private ProtocolMonitor protocol;
 
-    /** Null if causes are not judged. */
+    /** Disabled if causes are not judged. */
     private ProtocolConformanceOracles conformance;
 
-    /** Null without a server, or if the release takes no snapshots. */
+    /** Reports nothing without a server, or if the release takes no snapshots. */
     private SnapshotDemandOracle snapshotDemand;
 
     /** Its reports are discarded if the release takes no snapshots, or if causes are not judged. */
@@ -62,42 +61,36 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     NodeMonitor(SimNode node, MemberCluster cluster) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
     }
 
     /** A process starts with what its disk holds. Returns the observer of its replica. */
     ReplicaObserver started(Restored restored, ReplicaOptions replica) {
         CoreOptions options = replica.core();
-        conformance = cluster.judgesCauses()
-                ? new ProtocolConformanceOracles(cluster.oracles(), options, node.localNow())
-                : null;
+        conformance = new ProtocolConformanceOracles(cluster.oracles, options, node.localNow());
+        if (!cluster.judgesCauses()) {
+            conformance.disable();
+        }
         boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
-        boolean serves = cluster.served() != null;
-        snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(cluster.served(), node.id()) : null;
+        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id, takesSnapshots ? world : ignored -> {});
         snapshotSchedule = new SnapshotScheduleOracle(
                 replica,
-                node.id(),
+                node.id,
                 this::snapshotRequestsMax,
                 takesSnapshots && cluster.judgesCauses() ? world : ignored -> {});
-        if (InitialMembersDigest.differ(
-                InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders()))) {
+        if (InitialMembersDigest.differ(InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders))) {
             // The transport would refuse all connections of this member.
             world.report(
                     "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");
         }
-        arrived = new ArrivedFrames(world, node.id());
+        arrived = new ArrivedFrames(world, node.id);
         protocol = new ProtocolMonitor(world, node.member(), restored.hardState(), this, world);
         return protocol;
     }
 
     @Override
-    public Oracles oracles() {
-        return cluster.oracles();
-    }
-
-    @Override
     public ServiceModel service() {
-        return cluster.service();
+        return cluster.service;
     }
 
     @Override
@@ -117,7 +110,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     @Override
     public StateDigest stateAt(long index) {
-        world.states().state(index, node.process().machine()::describe);
+        world.states().state(index, node.process().machine::describe);
         return node.process().stateDigest();
     }
 
@@ -137,18 +130,18 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     @Override
     public byte[] resultOf(LogEntry entry, byte[] result, StateDigest state) {
-        if (cluster.served() != null && cluster.served().databases() != null) {
-            return cluster.served().databases().resultOf(entry.index(), result);
+        if (cluster.served != null && cluster.served.databases() != null) {
+            return cluster.served.databases().resultOf(entry.index(), result);
         }
         return node.application() == null ? result : node.application().onApplied(entry, result, state);
     }
 
     private int snapshotRequestsMax() {
-        if (cluster.served() != null) {
+        if (cluster.served != null) {
             return Integer.MAX_VALUE;
         }
         // One after the first command, and one after the first timer, event or version.
-        return node.process().applicationServer() == null ? 0 : 2;
+        return node.process().applicationServer == null ? 0 : 2;
     }
 
     /** The {@linkplain MessageIdentity identity} of the last message sent. */
@@ -171,32 +164,21 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         return heardNanos;
     }
 
-    /** A part of a checkpoint has arrived, which counts as a chunk. */
-    void countChunk() {
-        service().monitor().onChunk(node.id());
-    }
-
     /** The replica begins a turn at this time of its clock. */
     void turnBegins(long localNanos) {
         arrived.onTurn();
-        if (conformance != null) {
-            conformance.onTurn(localNanos);
-        }
+        conformance.onTurn(localNanos);
     }
 
     /** A write is durable that the replica submitted at this time of its clock. */
     void synced(long submittedNanos) {
-        if (conformance != null) {
-            conformance.onSynced(submittedNanos);
-        }
+        conformance.onSynced(submittedNanos);
     }
 
     /** The operator or the server asks the replica to change the members. */
     void changeRequested(MembershipChange change) {
-        cluster.oracles().membershipAsked(node.id(), change);
-        if (conformance != null) {
-            conformance.onChangeRequested(change.target());
-        }
+        cluster.oracles.membershipAsked(node.id, change);
+        conformance.onChangeRequested(change.target());
     }
 
     /** The server has sent a frame to another member's server. */
@@ -209,34 +191,26 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** A snapshot of the replica's own is durable. */
     void snapshotSaved(SnapshotMeta snapshot) {
         snapshotSchedule.saved(snapshot.bytes());
-        if (snapshotDemand != null) {
-            snapshotDemand.saved();
-        }
+        snapshotDemand.saved();
         onEvent(TriggerEvent.SNAPSHOT_SAVED);
     }
 
     /** A snapshot from the leader has made the replica's own obsolete. */
     void snapshotCancelled() {
         snapshotSchedule.cancelled();
-        if (snapshotDemand != null) {
-            snapshotDemand.saved();
-        }
+        snapshotDemand.saved();
     }
 
     void turnEnded() {
         protocol.onTurnEnded();
         if (++turns % TURNS_PER_FORK == 0) {
-            ForkOracle.check(node.id(), node.core(), world);
+            ForkOracle.check(node.id, node.core(), world);
         }
         if (!node.core().isHalted()) {
             snapshotSchedule.ran();
-        }
-        if (snapshotDemand != null && !node.core().isHalted()) {
             snapshotDemand.ran();
         }
-        if (conformance != null) {
-            conformance.onTurnEnded(node.replica().nextDeadlineNanos());
-        }
+        conformance.onTurnEnded(node.replica().nextDeadlineNanos());
     }
 
     @Override
@@ -249,9 +223,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
             node.onDiverged();
         }
 
-        if (conformance != null) {
-            conformance.onEffect(effect);
-        }
+        conformance.onEffect(effect);
         if (node.application() != null) {
             node.application().onEffect(effect);
         }
@@ -260,16 +232,14 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** No snapshot of the old state is due any more, although the new one may not be loaded yet. */
     private void installed(SnapshotMeta snapshot) {
         snapshotSchedule.restored(snapshot.bytes());
-        if (snapshotDemand != null) {
-            snapshotDemand.installed();
-        }
+        snapshotDemand.installed();
     }
 
     @Override
     public void onAppended(LogEntry entry) {
-        cluster.proposals().appended(entry);
-        if (triggers.isLeading() && cluster.application() != null) {
-            cluster.application().onLeaderAppended(node, entry);
+        cluster.proposals.appended(entry);
+        if (triggers.isLeading() && cluster.application != null) {
+            cluster.application.onLeaderAppended(node, entry);
         }
     }
 
@@ -287,9 +257,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onReceived(Message message) {
         heardNanos = world.now();
 
-        if (conformance != null) {
-            conformance.onReceived(message);
-        }
+        conformance.onReceived(message);
     }
 
     /** An undamaged frame reaches the process, which handles frames in the order of their arrival. */
@@ -309,9 +277,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onSnapshotCaptured(EntryId last) {
 
         snapshotSchedule.captured();
-        if (snapshotDemand != null) {
-            snapshotDemand.captured();
-        }
+        snapshotDemand.captured();
         onEvent(TriggerEvent.SNAPSHOT_CAPTURED);
     }
 
@@ -319,8 +285,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
         snapshotSchedule.restored(snapshot.bytes());
-        if (snapshotDemand != null) {
-            snapshotDemand.restored(node.process().server().store());
+        if (node.process().server != null) {
+            snapshotDemand.restored(node.process().server.store());
         }
         reportSessions();
     }
@@ -332,14 +298,13 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
         if (node.hasDatabase()) {
-            world.outcomes()
-                    .appliedOnDisk(node.id(), entry.index(), cluster.oracles().committedIndex(), world.now());
+            world.outcomes().appliedOnDisk(node.id, entry.index(), cluster.oracles.committedIndex(), world.now());
         }
         reportSessions();
         snapshotSchedule.applied(
                 entry, node.application() == null ? null : node.application().recorded());
-        if (snapshotDemand != null) {
-            snapshotDemand.applied(entry.index(), node.process().server().store());
+        if (node.process().server != null) {
+            snapshotDemand.applied(entry.index(), node.process().server.store());
         }
     }
 
@@ -349,18 +314,17 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     }
 
     private void reportSessions() {
-        if (node.process().stateMachine() == null) {
+        if (node.process().stateMachine == null) {
             return;
         }
-        cluster.oracles()
-                .onSessions(
-                        node.id(),
-                        node.process().stateMachine().sessions(),
-                        node.process().stateMachine().resultBytes(),
-                        world.scenario().sessions());
+        cluster.oracles.onSessions(
+                node.id,
+                node.process().stateMachine.sessions(),
+                node.process().stateMachine.resultBytes(),
+                world.scenario().sessions());
     }
 
     private void onEvent(TriggerEvent event) {
-        cluster.onEvent(event, node.id());
+        cluster.onEvent(event, node.id);
     }
 }

@@ -1,11 +1,9 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.LogStart;
-import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.StorageBatch;
@@ -58,7 +56,7 @@ final class NodeStorage {
     private final World world;
     private final MemberCluster cluster;
     private final Machine machine;
-    private final DiskFaultInjector errors;
+    final DiskFaultInjector errors;
 
     private SimDisk disk;
     private StoredLog durable;
@@ -70,8 +68,8 @@ final class NodeStorage {
     NodeStorage(SimNode node, MemberCluster cluster) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
-        machine = world.machine(node.id());
+        world = cluster.world;
+        machine = world.machine(node.id);
         replaceDisk();
         errors = new DiskFaultInjector(node, world);
     }
@@ -80,7 +78,7 @@ final class NodeStorage {
         return machine.work();
     }
 
-    LogStore logStore() {
+    NodeLog log() {
         return log;
     }
 
@@ -88,28 +86,8 @@ final class NodeStorage {
         return new NodeSnapshots(node, cluster, archive);
     }
 
-    DiskFaultInjector errors() {
-        return errors;
-    }
-
     long usableBytes() {
         return machine.volume().usableBytes();
-    }
-
-    int unsynced() {
-        return disk.unsynced();
-    }
-
-    int pendingWrites() {
-        return log.pendingWrites();
-    }
-
-    long waitedNanos() {
-        return log.waitedNanos();
-    }
-
-    DiskCondition health() {
-        return log.health();
     }
 
     /** Initializes an empty disk, durably. */
@@ -125,7 +103,7 @@ final class NodeStorage {
     /** Replaces the disk with an empty one. */
     void replaceDisk() {
         BackingStore backing =
-                cluster.backingStores().create(node.id(), node.member().diskId());
+                cluster.backingStores.create(node.id, node.member().diskId());
         boolean fits = world.scenario().disk().store() == null || backing != null && backing.holdsPacks();
         disk = SimDisk.withDeferredSyncs(fits ? backing : null);
         machine.replaceDisk(disk);
@@ -145,7 +123,7 @@ final class NodeStorage {
                 throw refused;
             }
             // The refusal must have changed nothing, so a sound copy of the table is a complete repair.
-            world.emit(() -> new MachineEvent.StartRefused(node.id(), refused.reason()));
+            world.emit(() -> new MachineEvent.StartRefused(node.id, refused.reason()));
             machine.endProcess();
             disk.files().restoreTable();
             return open();

@@ -5,7 +5,6 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.link.OutboundFrame;
-import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -51,7 +50,7 @@ final class NodeTransport implements Transport {
     NodeTransport(int node, MemberCluster cluster, NodeMonitor monitor, NodeProcess process) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.monitor = monitor;
         this.process = process;
     }
@@ -69,12 +68,12 @@ final class NodeTransport implements Transport {
         if (ServiceFrame.is(whole)) {
             world.emit(() -> new MessageEvent.Sent(node, PacketFactory.of(whole), null));
             // The bytes of a native database differ between runs, so they must not decide a frame's fate.
-            long identity = cluster.application() == null
+            long identity = cluster.application == null
                     ? checksumOf(whole)
                     : ServiceFrame.isForExtension(whole)
                             ? PacketFactory.extensionType(whole).hashCode()
                             : 0;
-            int size = cluster.application() != null ? EXTENSION_FRAME_BYTES : whole.remaining();
+            int size = cluster.application != null ? EXTENSION_FRAME_BYTES : whole.remaining();
             enqueue(
                     (int) to.nodeId(),
                     new Outgoing(new ByteBuffer[] {whole}, size, cluster.nextFrame(), identity, true, false));
@@ -96,12 +95,8 @@ final class NodeTransport implements Transport {
 
     /** Without newer capabilities, which would change the fate of every frame in a saved scenario. */
     private int checksumOf(ByteBuffer frame) {
-        try {
-            int capabilities = process.capabilities() & ~(Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES);
-            return ServiceFrame.decode(frame).encode(capabilities)[0].getInt(Integer.BYTES);
-        } catch (FrameException e) {
-            throw new IllegalStateException("a replica has sent a malformed frame", e);
-        }
+        int capabilities = process.capabilities() & ~(Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES);
+        return InFlightFrame.decodeSent(frame).encode(capabilities)[0].getInt(Integer.BYTES);
     }
 
     private void enqueue(int to, Outgoing frame) {
@@ -146,7 +141,7 @@ final class NodeTransport implements Transport {
             peer.onFrame(bytes, damaged, outgoing.number());
             return true;
         };
-        long checksum = cluster.application() == null ? frame.getInt(Integer.BYTES) : outgoing.number();
+        long checksum = cluster.application == null ? frame.getInt(Integer.BYTES) : outgoing.number();
         int copies = SimLink.transmit(
                 world,
                 node,
@@ -155,11 +150,11 @@ final class NodeTransport implements Transport {
                 receiver);
         world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
         if (copies == 0) {
-            cluster.service().onFrameLost(node, to);
+            cluster.service.onFrameLost(node, to);
         }
         if (copies == 0 && outgoing.aboutRead()) {
             // Unlike an entry, a read times out after an election timeout, which a few losses in a row use up.
-            cluster.service().disturb(cluster.node(node).isLeader() ? to : node);
+            cluster.service.disturb(cluster.node(node).isLeader() ? to : node);
         }
         return copies;
     }

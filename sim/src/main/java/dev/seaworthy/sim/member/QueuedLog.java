@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.sim.disk.InjectedErrorException;
 import dev.seaworthy.sim.disk.MarkOracle;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
@@ -50,11 +51,11 @@ final class QueuedLog implements NodeLog {
     QueuedLog(SimNode node, MemberCluster cluster, LogDevice device, DurableLogStore store) {
         this.node = node;
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.device = device;
-        storage = node.storage();
+        storage = node.storage;
         StorageLimits limits = limits(world.scenario().disk());
-        marks = new MarkOracle(node.id(), storage.disk(), limits.markNanos(), world);
+        marks = new MarkOracle(node.id, storage.disk(), limits.markNanos(), world);
         log = new MemberLog(
                 new MemberLog.Disk(store, new DeviceLog(), this::startJob, storage::usableBytes), limits, results::add);
         setTimer(LogDevice.POLL_NANOS);
@@ -62,17 +63,13 @@ final class QueuedLog implements NodeLog {
 
     static StorageLimits limits(DiskSpec spec) {
         StorageLimits usual = StorageLimits.DEFAULT;
-        return new StorageLimits(
-                Objects.requireNonNullElse(spec.mergeBytesMax(), usual.mergeBytesMax()),
-                Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()),
-                usual.queueBytesMax(),
-                usual.slowNanos(),
-                usual.stalledNanos(),
-                usual.fullBytes(),
-                usual.spaceAgainBytes(),
-                spec.markNanos() == null ? LogDevice.POLL_NANOS : Math.max(LogDevice.POLL_NANOS, spec.markNanos() / 10),
-                Objects.requireNonNullElse(spec.markNanos(), usual.markNanos()),
-                usual.closePatienceNanos());
+        long pollNanos = Math.max(LogDevice.POLL_NANOS, Objects.requireNonNullElse(spec.markNanos(), 0L) / 10);
+        return new RecordDraft<>(usual)
+                .set("mergeBytesMax", Objects.requireNonNullElse(spec.mergeBytesMax(), usual.mergeBytesMax()))
+                .set("queueBatchesMax", Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()))
+                .set("pollNanos", pollNanos)
+                .set("markNanos", Objects.requireNonNullElse(spec.markNanos(), usual.markNanos()))
+                .build();
     }
 
     @Override
@@ -167,7 +164,7 @@ final class QueuedLog implements NodeLog {
         while (!results.isEmpty()) {
             StorageResult result = results.element();
             if (result instanceof StorageResult.Failed failed) {
-                storage.errors().onFailure(errorKind, failed.cause());
+                storage.errors.onFailure(errorKind, failed.cause());
                 return;
             }
             if (results.remove() instanceof StorageResult.ConditionChanged changed) {
@@ -193,7 +190,7 @@ final class QueuedLog implements NodeLog {
         long written = storage.disk().written();
         Runnable end = () -> {
             running = false;
-            cluster.logLoad().check(node);
+            cluster.logLoad.check(node);
             syncingWrites = 0;
             marks.onJobEnded(world.now());
             complete(done);
@@ -203,7 +200,7 @@ final class QueuedLog implements NodeLog {
         } else if (storage.disk().requestedSyncs() > syncsBefore) {
             storage.work().sync(0, () -> {
                 storage.disk().syncThrough(written);
-                cluster.oracles().onDurable(node.id());
+                cluster.oracles.onDurable(node.id);
                 end.run();
             });
         } else {

@@ -5,8 +5,10 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MaintenanceRequest;
@@ -21,7 +23,6 @@ import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
-import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.server.Environment;
@@ -31,6 +32,8 @@ import dev.seaworthy.sim.server.client.ServedClients;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.FaultInjector;
+import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +47,7 @@ final class ServedCluster implements Environment {
     private final ServerSpec spec;
 
     private final ServerOracles oracles;
-    private final ServedClients clients;
+    final ServedClients clients;
     private final ServedDatabases databases;
     private final List<MembershipChange> asked = new ArrayList<>();
     private long restSinceNanos = -1;
@@ -54,13 +57,13 @@ final class ServedCluster implements Environment {
 
     ServedCluster(MemberCluster cluster, ServerSpec spec) {
         this.cluster = cluster;
-        world = cluster.world();
+        world = cluster.world;
         this.spec = spec;
 
         oracles = new ServerOracles(this);
-        oracles.configured(0, cluster.founders());
+        oracles.configured(0, cluster.founders);
         clients = new ServedClients(this);
-        databases = spec.hasDurableApplication() ? new ServedDatabases(this, cluster.oracles()::committedEntry) : null;
+        databases = spec.hasDurableApplication() ? new ServedDatabases(this) : null;
     }
 
     @Override
@@ -74,11 +77,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public void blockFetched(int node) {
-        cluster.node(node).monitor().countChunk();
-    }
-
-    @Override
     public void checkpointFailed(int node) {
         checkpointFailedNanos = now();
         long timeoutNanos = cluster.node(node).core().quorumTimeoutNanos();
@@ -87,21 +85,16 @@ final class ServedCluster implements Environment {
 
     @Override
     public long restoredNanos(int node) {
-        return cluster.node(node).monitor().restoredNanos();
-    }
-
-    ServedClients clients() {
-        return clients;
+        return cluster.node(node).monitor.restoredNanos();
     }
 
     /** Reports the connections of non-members to the other nodes in turn, as transports do. Called periodically. */
     void reportConnections() {
         SimNode member =
                 cluster.node(1 + (int) (++connectionReports % scenario().nodes()));
-        for (SimNode peer : cluster.nodes()) {
-            if (peer.isUp() && oracles.removals().isOutsider(peer.id()) && member.isUp() && member.id() != peer.id()) {
-                server(member.id())
-                        .onPeerConnected(peer.member(), peer.process().capabilities());
+        for (SimNode peer : cluster.nodes) {
+            if (peer.isUp() && oracles.removals().isOutsider(peer.id) && member.isUp() && member.id != peer.id) {
+                server(member.id).onPeerConnected(peer.member(), peer.process().capabilities());
             }
         }
     }
@@ -109,7 +102,7 @@ final class ServedCluster implements Environment {
     private boolean awaitsNotice(SimNode node) {
         return node.isUp()
                 && Capabilities.have(node.process().capabilities(), Capabilities.FORWARDING)
-                && oracles.removals().awaitsNotice(node.id());
+                && oracles.removals().awaitsNotice(node.id);
     }
 
     /** Every membership change that a server has asked for. */
@@ -184,23 +177,38 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public Machine machine(int node) {
+        return world.machine(node);
+    }
+
+    @Override
+    public FaultInjector faults() {
+        return world.faults();
+    }
+
+    @Override
+    public Replica replica(int node) {
+        return cluster.node(node).replica();
+    }
+
+    @Override
+    public LogEntry committedEntry(long index) {
+        return cluster.oracles.committedEntry(index);
+    }
+
+    @Override
     public long countInDatabases() {
         return databases == null ? 0 : databases.count();
     }
 
     @Override
     public long committedIndex() {
-        return cluster.oracles().committedIndex();
+        return cluster.oracles.committedIndex();
     }
 
     @Override
     public long appliedIndex(int node) {
         return cluster.node(node).appliedIndex();
-    }
-
-    @Override
-    public boolean isStalled(int node) {
-        return cluster.node(node).replica().isStalled();
     }
 
     @Override
@@ -210,7 +218,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public boolean leads(int node, long term) {
-        return cluster.node(node).isLeader() && termKnownTo(node) == term && !isStopping(node);
+        return cluster.node(node).isLeader() && replica(node).core().term() == term && !isStopping(node);
     }
 
     @Override
@@ -225,24 +233,17 @@ final class ServedCluster implements Environment {
 
     @Override
     public boolean isMember(int node) {
-        return cluster.oracles().isMember(node);
+        return cluster.oracles.isMember(node);
     }
 
     @Override
     public ServiceModel service() {
-        return cluster.service();
+        return cluster.service;
     }
 
     @Override
     public long logFullNanos() {
-        return refusedNanos < 0
-                ? refusedNanos
-                : Math.min(refusedNanos, cluster.logLoad().fullNanos());
-    }
-
-    @Override
-    public long lastIndex(int node) {
-        return service().monitor().lastIndex(node);
+        return refusedNanos < 0 ? refusedNanos : Math.min(refusedNanos, cluster.logLoad.fullNanos());
     }
 
     @Override
@@ -259,20 +260,8 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public long diskFullNanos() {
-        return Math.max(
-                world.faults().lastActiveNanos(FaultKind.FULL_DISK),
-                world.faults().lastActiveNanos(FaultKind.LOW_SPACE));
-    }
-
-    @Override
     public long checkpointFailedNanos() {
         return checkpointFailedNanos;
-    }
-
-    @Override
-    public long localNanosMax(int node, long nanos) {
-        return cluster.node(node).clock().advanceMax(nanos);
     }
 
     @Override
@@ -306,13 +295,8 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public boolean isActive(FaultKind kind) {
-        return world.faults().isActive(kind);
-    }
-
-    @Override
     public SimServer server(int node) {
-        return cluster.node(node).isUp() ? cluster.node(node).process().server() : null;
+        return cluster.node(node).isUp() ? cluster.node(node).process().server : null;
     }
 
     @Override
@@ -331,41 +315,26 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public long localNow(int node) {
-        return cluster.node(node).localNow();
-    }
-
-    @Override
-    public long trueAt(int node, long localNanos) {
-        return cluster.node(node).clock().trueAt(localNanos);
-    }
-
-    @Override
     public Member member(int node) {
         return cluster.node(node).member();
     }
 
     @Override
     public Configuration configuration() {
-        return cluster.oracles().committedConfiguration();
+        return cluster.oracles.committedConfiguration();
     }
 
     @Override
     public void membershipAsked(int node, MembershipChange change) {
         asked.add(change);
         oracles.removals().asked(change);
-        cluster.node(node).monitor().changeRequested(change);
+        cluster.node(node).monitor.changeRequested(change);
     }
 
     @Override
     public void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome) {
         onProposalEnded(outcome);
-        cluster.oracles().membershipAnswered(node, change, outcome);
-    }
-
-    @Override
-    public void disturb(int node) {
-        cluster.service().disturb(node);
+        cluster.oracles.membershipAnswered(node, change, outcome);
     }
 
     @Override
@@ -382,48 +351,9 @@ final class ServedCluster implements Environment {
     @Override
     public boolean needsSnapshot(int node) {
         return cluster.node(node).isUp()
-                && cluster.nodes().stream()
+                && cluster.nodes.stream()
                         .anyMatch(it -> it.isLeader()
-                                && lastIndex(node) < it.core().baseEntry().index());
-    }
-
-    @Override
-    public boolean lacksOnlySpace() {
-        return scenario().faults().stream()
-                .allMatch(it -> it.kind() == FaultKind.LOW_SPACE
-                        || it.kind() == FaultKind.CRASH
-                                && it.node() == scenario().voters()
-                                && it.node() > 2
-                                && it.forNanos() >= scenario().healNanos());
-    }
-
-    @Override
-    public boolean lacksSpace(int node) {
-        return world.faults().suffers(node, FaultKind.LOW_SPACE::equals);
-    }
-
-    @Override
-    public void onSpaceFreed() {
-        world.faults().endAll(FaultKind.LOW_SPACE::equals);
-    }
-
-    @Override
-    public Configuration configurationKnownTo(int node) {
-        return cluster.node(node).core().configuration();
-    }
-
-    @Override
-    public long termKnownTo(int node) {
-        return cluster.node(node).core().term();
-    }
-
-    @Override
-    public long termAt(long index) {
-        return cluster.oracles().committedEntry(index).term();
-    }
-
-    @Override
-    public void unlessDatabaseHangs(int node, Runnable job) {
-        world.machine(node).database().unlessStalled(job);
+                                && service().monitor().lastIndex(node)
+                                        < it.core().baseEntry().index());
     }
 }

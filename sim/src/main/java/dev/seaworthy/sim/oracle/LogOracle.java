@@ -81,8 +81,7 @@ final class LogOracle {
      */
     void compacted(int node, EntryId base, long covered) {
         if (base.index() > covered || base.index() < logs.base(node)) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "BASE_MOVED",
                     node(node),
                     " starts its log after ",
@@ -92,8 +91,7 @@ final class LogOracle {
                     ", and its snapshot covers entries up to ",
                     covered);
         } else if (base.index() != 0 && tree.term(logs.at(node, base.index())) != base.term()) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "BASE_DIFFERS",
                     node(node),
                     " starts its log after the entry of ",
@@ -113,9 +111,7 @@ final class LogOracle {
             ghost.report(
                     LEADER_APPEND_ONLY,
                     "LEADER_INSTALLED_SNAPSHOT",
-                    node(node),
-                    ", leader of ",
-                    term(elections.leadingTerm(node)),
+                    leader(node),
                     ", replaced its own log by a snapshot of ",
                     index(snapshot.last().index()));
         }
@@ -139,8 +135,7 @@ final class LogOracle {
     private void setBase(int node, EntryId base, String verb) {
         int id = tree.find(base.index(), base.term());
         if (id == EntryTree.NONE && base.index() != 0) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "UNKNOWN_BASE",
                     node(node),
                     " ",
@@ -157,8 +152,7 @@ final class LogOracle {
     private int place(int node, LogEntry entry, boolean mayCreate, String verb) {
         long last = logs.last(node);
         if (entry.index() != last + 1) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "GAP",
                     node(node),
                     " ",
@@ -173,8 +167,7 @@ final class LogOracle {
         int id = tree.find(entry.index(), entry.term());
         if (id == EntryTree.NONE) {
             if (!mayCreate) {
-                ghost.report(
-                        LOG_MATCHING,
+                report(
                         "ENTRY_OF_NOBODY",
                         node(node),
                         " ",
@@ -214,8 +207,7 @@ final class LogOracle {
     private void compare(int node, int id, LogEntry entry, int predecessor, String verb) {
         LogEntry known = tree.entry(id);
         if (tree.predecessor(id) != predecessor) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "PREDECESSORS_DIFFER",
                     what(node, verb, entry),
                     " after ",
@@ -224,8 +216,7 @@ final class LogOracle {
                     tree.describe(tree.predecessor(id)));
         }
         if (known.kind() != entry.kind()) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "KINDS_DIFFER",
                     what(node, verb, entry),
                     " as ",
@@ -234,8 +225,7 @@ final class LogOracle {
                     known.kind());
         }
         if (known.timeNanos() != entry.timeNanos()) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "TIMES_DIFFER",
                     what(node, verb, entry),
                     " with cluster time ",
@@ -245,8 +235,7 @@ final class LogOracle {
                     " ns");
         }
         if (!Arrays.equals(known.payload(), entry.payload())) {
-            ghost.report(
-                    LOG_MATCHING,
+            report(
                     "PAYLOADS_DIFFER",
                     what(node, verb, entry),
                     " with a payload that differs from the one in another log");
@@ -257,18 +246,24 @@ final class LogOracle {
         return Sentence.of(node(node), " ", verb, " the entry of ", index(entry.index()), ", ", term(entry.term()));
     }
 
+    private Sentence leader(int node) {
+        return Sentence.of(node(node), ", leader of ", term(elections.leadingTerm(node)));
+    }
+
     private void reportShortened(int node, long fromIndex, String verb) {
         ghost.report(
                 LEADER_APPEND_ONLY,
                 "LEADER_SHORTENED_LOG",
-                node(node),
-                ", leader of ",
-                term(elections.leadingTerm(node)),
+                leader(node),
                 ", ",
                 verb,
                 " entries of its own log from ",
                 index(fromIndex),
                 " to ",
                 logs.last(node));
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(LOG_MATCHING, code, story);
     }
 }

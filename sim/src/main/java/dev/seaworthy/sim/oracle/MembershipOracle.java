@@ -72,8 +72,7 @@ final class MembershipOracle {
                 outcome instanceof ProposalOutcome.Committed && begun.get(node).remove(change)
                         || !asked.get(node).remove(change) && begun.get(node).remove(change);
         if (outcome instanceof ProposalOutcome.Refused refused && wasBegun) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "REFUSED_AFTER_APPEND",
                     node(node),
                     " refused a change (",
@@ -88,17 +87,15 @@ final class MembershipOracle {
         long index = committed.id().index();
         Configuration reached = ghost.tree().electorate(commits.at(index)).configuration();
         if (index > commits.last() || !reached.equals(change.target())) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "WRONG_CONFIGURATION_REPORTED",
                     node(node),
                     " reports that the entry of ",
                     index(index),
-                    " completed the change to (",
-                    ghost.roster().describe(change.target()),
-                    "), but the configuration committed there is (",
-                    ghost.roster().describe(reached),
-                    ")");
+                    " completed the change to",
+                    ghost.roster().inParentheses(change.target()),
+                    ", but the configuration committed there is",
+                    ghost.roster().inParentheses(reached));
         }
     }
 
@@ -110,8 +107,7 @@ final class MembershipOracle {
         }
         long committed = commits.commitIndex(node);
         if (before.index() > committed) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "CHANGE_WHILE_UNCOMMITTED",
                     what(node, after),
                     " while ",
@@ -120,8 +116,7 @@ final class MembershipOracle {
                     committed);
         }
         if (ghost.tree().term(commits.at(committed)) != elections.leadingTerm(node)) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "CHANGE_BEFORE_OWN_COMMIT",
                     what(node, after),
                     " before it has committed an entry of its own ",
@@ -153,11 +148,9 @@ final class MembershipOracle {
         if (!isStep(before.configuration(), after.configuration())) {
             reportStep(node, before, after);
         } else if (found == null) {
-            ghost.report(
-                    MEMBERSHIP, "UNREQUESTED_CHANGE", what(node, after), ", although this change was never requested");
+            report("UNREQUESTED_CHANGE", what(node, after), ", although this change was never requested");
         } else if (found.expectedIndex() != before.index()) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "CHANGE_OF_ANOTHER_BASE",
                     what(node, after),
                     ", although the request was based on the configuration of ",
@@ -178,8 +171,7 @@ final class MembershipOracle {
     /** A leader appended an entry. */
     void tookIn(int node, LogEntry entry) {
         if (votedOut[node]) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "LEADS_WITHOUT_VOTE",
                     node(node),
                     " appended ",
@@ -227,19 +219,16 @@ final class MembershipOracle {
         boolean beforeAll = index == 0 && configuration.equals(Configuration.NONE);
         if (!beforeAll
                 && (electorate.index() != index || !electorate.configuration().equals(configuration))) {
-            ghost.report(
-                    MEMBERSHIP,
+            report(
                     "WRONG_CONFIGURATION_USED",
                     node(node),
                     " uses the configuration of ",
                     index(index),
-                    " (",
-                    ghost.roster().describe(configuration),
-                    "), but its log has the configuration of ",
+                    ghost.roster().inParentheses(configuration),
+                    ", but its log has the configuration of ",
                     index(electorate.index()),
-                    " there (",
-                    ghost.roster().describe(electorate.configuration()),
-                    ")");
+                    " there",
+                    ghost.roster().inParentheses(electorate.configuration()));
         }
     }
 
@@ -248,16 +237,16 @@ final class MembershipOracle {
     }
 
     private void reportStep(int node, QuorumConfiguration before, QuorumConfiguration after) {
-        ghost.report(
-                MEMBERSHIP,
+        report(
                 "INVALID_STEP",
                 what(node, after),
-                " (",
-                ghost.roster().describe(after.configuration()),
-                "), which is not a valid step from ",
+                ghost.roster().inParentheses(after.configuration()),
+                ", which is not a valid step from ",
                 before.describe(),
-                " (",
-                ghost.roster().describe(before.configuration()),
-                ")");
+                ghost.roster().inParentheses(before.configuration()));
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(MEMBERSHIP, code, story);
     }
 }

@@ -7,6 +7,7 @@ import static dev.seaworthy.sim.event.Sentence.term;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -61,35 +62,30 @@ final class PersistBeforeSendOracle {
         if (durable.term() > term || durable.term() == term && candidate.equals(durable.votedFor())) {
             return;
         }
-        ghost.report(
-                PERSIST_BEFORE_SEND,
+        report(
                 "VOTE_NOT_DURABLE",
                 node(node),
                 " sent its vote for ",
                 MemberName.in(candidate),
                 " in ",
                 term(term),
-                " while its disk held ",
-                describe(durable));
+                whileHolding(durable));
     }
 
     /** The node reports that it durably holds everything that a snapshot covers. */
     void installed(int node, Message.InstallSnapshotReply reply) {
         HardState durable = ghost.disks().hardState(node);
         if (durable.term() < reply.term()) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "SNAPSHOT_TERM_NOT_DURABLE",
                     node(node),
                     " reported in ",
                     term(reply.term()),
                     " that it has the snapshot of ",
                     index(reply.last().index()),
-                    " while its disk held ",
-                    describe(durable));
+                    whileHolding(durable));
         } else if (!ghost.holds(node, reply.last().index(), reply.last().term())) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "SNAPSHOT_NOT_DURABLE",
                     node(node),
                     " reported that it has the snapshot of ",
@@ -102,16 +98,14 @@ final class PersistBeforeSendOracle {
     void acknowledged(int node, Message.AppendEntriesReply reply) {
         HardState durable = ghost.disks().hardState(node);
         if (durable.term() < reply.term()) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
+            report(
                     "ACK_TERM_NOT_DURABLE",
                     node(node),
                     " acknowledged ",
                     index(reply.index()),
                     " in ",
                     term(reply.term()),
-                    " while its disk held ",
-                    describe(durable));
+                    whileHolding(durable));
         } else if (elections.term(node) <= reply.term()) {
             checkAgainstOwnLog(node, reply);
         } else if (durable.term() == reply.term()) {
@@ -121,16 +115,7 @@ final class PersistBeforeSendOracle {
 
     private void checkAgainstOwnLog(int node, Message.AppendEntriesReply reply) {
         if (reply.index() > logs.last(node)) {
-            ghost.report(
-                    PERSIST_BEFORE_SEND,
-                    "ACK_BEYOND_LOG",
-                    node(node),
-                    " acknowledged ",
-                    index(reply.index()),
-                    " to ",
-                    MemberName.in(reply.to()),
-                    ", but its log ends at ",
-                    logs.last(node));
+            report("ACK_BEYOND_LOG", acknowledgment(node, reply), ", but its log ends at ", logs.last(node));
             return;
         }
         long base = logs.base(node);
@@ -170,14 +155,9 @@ final class PersistBeforeSendOracle {
 
     private void reportMissing(int node, Message.AppendEntriesReply reply, long index, long term) {
         long durable = ghost.disks().termAt(node, index);
-        ghost.report(
-                PERSIST_BEFORE_SEND,
+        report(
                 "ACK_NOT_DURABLE",
-                node(node),
-                " acknowledged ",
-                index(reply.index()),
-                " to ",
-                MemberName.in(reply.to()),
+                acknowledgment(node, reply),
                 " in ",
                 term(reply.term()),
                 " while its disk held ",
@@ -188,8 +168,16 @@ final class PersistBeforeSendOracle {
                 term(term));
     }
 
-    private String describe(HardState state) {
-        return "term " + state.term()
+    private static Sentence acknowledgment(int node, Message.AppendEntriesReply reply) {
+        return Sentence.of(node(node), " acknowledged ", index(reply.index()), " to ", MemberName.in(reply.to()));
+    }
+
+    private static String whileHolding(HardState state) {
+        return " while its disk held term " + state.term()
                 + (state.votedFor() == null ? " and no vote" : " and a vote for " + MemberName.of(state.votedFor()));
+    }
+
+    private void report(String code, Object... story) {
+        ghost.report(PERSIST_BEFORE_SEND, code, story);
     }
 }

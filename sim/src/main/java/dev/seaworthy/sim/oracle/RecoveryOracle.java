@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -82,10 +83,9 @@ final class RecoveryOracle {
 
     void started(int node, HardState state) {
         if (hasLost[node] && !state.recovering()) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "LOSS_NOT_RECOVERED",
-                    node(node),
+                    node,
                     " lost entries that it may have acknowledged, but starts without recovering them");
         }
         hasLost[node] = false;
@@ -144,15 +144,7 @@ final class RecoveryOracle {
             return;
         }
         if (state.incarnation() != before.incarnation() || state.recovering() && !before.recovering()) {
-            ghost.report(
-                    RECOVERY,
-                    "RECOVERY_CHANGED",
-                    node(node),
-                    " went from ",
-                    describe(before),
-                    " to ",
-                    describe(state),
-                    " while it ran");
+            report("RECOVERY_CHANGED", node, " went from ", describe(before), " to ", describe(state), " while it ran");
         }
         boolean hasVoted = state.votedFor() != null
                 && (state.term() != before.term() || !state.votedFor().equals(before.votedFor()));
@@ -172,19 +164,17 @@ final class RecoveryOracle {
         int leader = elections.leaderOf(state.term());
         int member = ghost.roster().numberOn(node);
         if (leader == 0) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERED_WITHOUT_LEADER",
-                    node(node),
+                    node,
                     " stopped recovering in ",
                     term(state.term()),
                     ", which never had a leader");
         } else if (electedIn[leader] == state.term()) {
             if (knownIncarnation[leader][member] < state.incarnation()) {
-                ghost.report(
-                        RECOVERY,
+                report(
                         "RECOVERED_UNHEARD",
-                        node(node),
+                        node,
                         " stopped recovering although ",
                         node(leader),
                         ", leader of ",
@@ -197,10 +187,9 @@ final class RecoveryOracle {
         }
         long missing = losses.stillMissing(node, commits);
         if (missing != 0) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERED_WITHOUT_COMMITTED",
-                    node(node),
+                    node,
                     " stopped recovering although its disk does not hold the committed entry of ",
                     index(missing),
                     " again, which it had lost");
@@ -210,10 +199,9 @@ final class RecoveryOracle {
     private void checkHolds(int node, int leader, int entry) {
         long index = ghost.tree().index(entry);
         if (entry != EntryTree.NONE && !ghost.holds(node, index, ghost.tree().term(entry))) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "RECOVERED_TOO_EARLY",
-                    node(node),
+                    node,
                     " stopped recovering although its disk does not hold ",
                     index(index),
                     ", up to which ",
@@ -224,20 +212,14 @@ final class RecoveryOracle {
 
     void roleChanged(int node, RoleName role) {
         if (role != RoleName.FOLLOWER && isRecovering(node)) {
-            ghost.report(RECOVERY, "ROLE_WHILE_RECOVERING", node(node), " became ", role, " although it is recovering");
+            report("ROLE_WHILE_RECOVERING", node, " became ", role, " although it is recovering");
         }
     }
 
     /** The node asks for votes or pre-votes. */
     void onCampaign(int node, long term) {
         if (isRecovering(node)) {
-            ghost.report(
-                    RECOVERY,
-                    "CAMPAIGN_WHILE_RECOVERING",
-                    node(node),
-                    " campaigns for ",
-                    term(term),
-                    " although it is recovering");
+            report("CAMPAIGN_WHILE_RECOVERING", node, " campaigns for ", term(term), " although it is recovering");
         }
     }
 
@@ -251,10 +233,9 @@ final class RecoveryOracle {
     /** The node grants a vote or a pre-vote. */
     void onGrant(int node, Member candidate, String what) {
         if (isRecovering(node)) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "VOTE_WHILE_RECOVERING",
-                    node(node),
+                    node,
                     " gives ",
                     MemberName.in(candidate),
                     " ",
@@ -266,10 +247,9 @@ final class RecoveryOracle {
     /** The node reports how much of the log it holds, as a replica of this incarnation. */
     void onLogReport(int node, long incarnation) {
         if (incarnation != ghost.hardState(node).incarnation()) {
-            ghost.report(
-                    RECOVERY,
+            report(
                     "WRONG_INCARNATION",
-                    node(node),
+                    node,
                     " of incarnation ",
                     ghost.hardState(node).incarnation(),
                     " answers its leader with incarnation ",
@@ -279,5 +259,9 @@ final class RecoveryOracle {
 
     private static String describe(HardState state) {
         return "incarnation " + state.incarnation() + (state.recovering() ? ", recovering" : "");
+    }
+
+    private void report(String code, int node, Object... story) {
+        ghost.report(RECOVERY, code, node(node), Sentence.of(story));
     }
 }

@@ -4,10 +4,10 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.Effect;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -50,7 +50,7 @@ final class VoteDenialOracle {
         asked[node] = null;
         HardState state = ghost.hardState(node);
         boolean isFree = preVote || state.votedFor() == null;
-        if (isFree && !state.recovering() && !LastEntry.isBehind(LastEntry.of(question), newestOf(node))) {
+        if (isFree && !state.recovering() && !LastEntry.isBehind(LastEntry.of(question), ghost.lastEntry(node))) {
             ghost.report(
                     VOTE_DENIED,
                     "DENIED",
@@ -64,7 +64,7 @@ final class VoteDenialOracle {
                     ", although it had not voted for another candidate and the candidate's log (last entry ",
                     LastEntry.describe(LastEntry.of(question)),
                     ") is at least as up-to-date as its own (last entry ",
-                    LastEntry.describe(newestOf(node)),
+                    LastEntry.describe(ghost.lastEntry(node)),
                     ")");
         }
     }
@@ -78,23 +78,16 @@ final class VoteDenialOracle {
                 || effect.reason() == Reason.NOT_ADDRESSED
                 || effect.reason() == Reason.HALTED;
         if (!lawful) {
-            ghost.report(
-                    VOTE_DENIED,
-                    "DROPPED",
-                    node(node),
-                    " dropped a ",
-                    effect.message().getClass().getSimpleName(),
-                    " of ",
-                    MemberName.in(effect.message().from()),
-                    " in ",
-                    term(effect.message().term()),
-                    ": ",
-                    effect.reason().sentence());
+            ghost.report(VOTE_DENIED, "DROPPED", node(node), " dropped a ", describe(effect, " of "));
         }
     }
 
-    private EntryId newestOf(int node) {
-        int newest = ghost.logs().newest(node);
-        return new EntryId(ghost.tree().term(newest), ghost.tree().index(newest));
+    /** An ignored message, its sender after the preposition, and the reason. */
+    static Sentence describe(Effect.Ignore effect, String preposition) {
+        Message message = effect.message();
+        String type = message.getClass().getSimpleName();
+        String reason = effect.reason().sentence();
+        return Sentence.of(
+                type, preposition, MemberName.in(message.from()), " in ", term(message.term()), ": ", reason);
     }
 }

@@ -7,6 +7,7 @@ import dev.seaworthy.server.watch.WatchCore;
 import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.server.oracle.WatchBufferOracle;
+import dev.seaworthy.sim.world.MachineClock;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 
@@ -17,9 +18,13 @@ final class WatchThread {
     private final Environment world;
     private final SimServer server;
     private final DrawSequence draws;
+    private final MachineClock clock;
     private final ViewQueue views;
-    private final WatchCore core;
-    private final WatchBufferOracle oracle;
+
+    /** The core, which only tasks may call. */
+    final WatchCore core;
+
+    final WatchBufferOracle oracle;
     private final ArrayDeque<LongConsumer> tasks = new ArrayDeque<>();
 
     /** When the next turn is scheduled, and when the work became due for which it is. */
@@ -33,22 +38,14 @@ final class WatchThread {
         this.world = world;
         this.server = server;
         this.draws = draws;
+        clock = world.machine(server.node).clock();
         views = new ViewQueue(first);
         WatchLimits limits = world.spec().watchLimits();
         // In proportion to the drawn limits, so that slow readers reach both.
         WatchBufferLimits buffers =
                 new WatchBufferLimits(2L * limits.turnBatchesMax() * limits.batchBytes(), 1 + limits.lingerNanos() / 4);
         core = new WatchCore(views, limits, buffers);
-        oracle = new WatchBufferOracle(world, server.node(), buffers);
-    }
-
-    /** The core, which only tasks may call. */
-    WatchCore core() {
-        return core;
-    }
-
-    WatchBufferOracle oracle() {
-        return oracle;
+        oracle = new WatchBufferOracle(world, server.node, buffers);
     }
 
     void onStoreChanged(StoreView before, StoreView now) {
@@ -69,7 +66,7 @@ final class WatchThread {
         if (deadline == WatchCore.NEVER) {
             return;
         }
-        long due = deadline == 0 ? world.now() : Math.max(world.now(), world.trueAt(server.node(), deadline));
+        long due = deadline == 0 ? world.now() : Math.max(world.now(), clock.trueAt(deadline));
         if (due < dueNanos) {
             long meanNanos = world.spec().workerMeanNanos() * (draws.percent(STALL_PERCENT) ? 10 : 1);
             long at = due + 1 + draws.exponential(meanNanos);
@@ -83,9 +80,9 @@ final class WatchThread {
         if (at != turnNanos) {
             return;
         }
-        if (!world.isPaused(server.node())) {
+        if (!world.isPaused(server.node)) {
             delayNanos = at - dueNanos;
-            long now = world.localNow(server.node());
+            long now = clock.now();
             while (!tasks.isEmpty()) {
                 tasks.remove().accept(now);
             }
@@ -94,7 +91,7 @@ final class WatchThread {
         turnNanos = Long.MAX_VALUE;
         dueNanos = Long.MAX_VALUE;
         // A paused process calls schedule when it runs again.
-        if (!world.isPaused(server.node())) {
+        if (!world.isPaused(server.node)) {
             schedule();
         }
     }

@@ -59,10 +59,10 @@ public final class ServiceModel {
             FaultKind.FILE_SHORTAGE);
 
     private final World world;
-    private final ReplicaSet replicas;
+    final ReplicaSet replicas;
     private final DivergenceOracle divergences;
     private final ServiceMonitor monitor;
-    private final OutageBudget budget;
+    final OutageBudget budget;
     private final ObligationOracle obligations;
     private final ElectionMonitor elections;
     private final ProgressMonitor progress;
@@ -139,12 +139,9 @@ public final class ServiceModel {
         return monitor;
     }
 
-    public ObligationOracle obligations() {
-        return obligations;
-    }
-
-    OutageBudget budget() {
-        return budget;
+    /** See {@link ObligationOracle#pending}. */
+    public void pending(Obligation obligation, Object subject, String excuse, long ownNanos, Object... story) {
+        obligations.pending(obligation, subject, excuse, ownNanos, story);
     }
 
     int leader() {
@@ -189,10 +186,6 @@ public final class ServiceModel {
 
     public DivergenceOracle divergences() {
         return divergences;
-    }
-
-    ReplicaSet replicas() {
-        return replicas;
     }
 
     /** Since when a majority has served; {@link Long#MAX_VALUE} if none does. */

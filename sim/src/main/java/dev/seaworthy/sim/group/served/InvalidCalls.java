@@ -11,9 +11,7 @@ import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.HostMembership.Applicant;
-import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
-import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -22,7 +20,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
 /** Calls that no host may execute, whatever its state. It checks that each is refused for the right reason. */
-public final class InvalidCalls {
+public record InvalidCalls(ClientNetwork network) {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
 
     /** No group, node, session or version has this number. */
@@ -30,19 +28,6 @@ public final class InvalidCalls {
 
     /** More than a host remembers. */
     private static final int STRANGERS = 70;
-
-    private final World world;
-    private final ClientNetwork network;
-    private final ServedHosts cluster;
-    private final OperatorCalls calls;
-
-    /** Creates the calls of one run. */
-    public InvalidCalls(ClientNetwork network) {
-        this.network = network;
-        world = network.world;
-        cluster = network.cluster;
-        calls = new OperatorCalls(network);
-    }
 
     /**
      * Makes one call.
@@ -62,85 +47,88 @@ public final class InvalidCalls {
                 "a transfer to no host",
                 "has no replica|is not a voter",
                 (port, done) -> transferToNoHost(port, groupId, done)));
-        calls.repeatable(
-                via, hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all));
+        HostCall<?> call = hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all);
+        new OperatorCalls(network).repeatable(via, call);
     }
 
     /** A host that knows the placement does not redirect this, because the group may have no leader. */
     private void transferToNoHost(ClientPort port, long groupId, Consumer<GroupReply<Long>> done) {
         boolean knowsPlacement = port.host().status(groupId).placement() != null;
-        long arrivedNanos = world.now();
+        long arrivedNanos = network.world.now();
         port.core().replicas().transfer(groupId, UNUSED, done.andThen(reply -> {
             if (knowsPlacement
-                    && (world.now() == arrivedNanos || cluster.excuse(CATALOG, port.node(), arrivedNanos) == null)
+                    && (network.world.now() == arrivedNanos
+                            || network.cluster.excuse(CATALOG, port.node(), arrivedNanos) == null)
                     && reply instanceof GroupReply.Failed<Long> failed
                     && failed.failure() == GroupReply.Failure.NOT_LEADER) {
-                world.report(
-                        ServedHosts.REPLY,
-                        "INVALID_CALL_REDIRECTED",
-                        Sentence.node(port.node()),
-                        " redirects a transfer to no host");
+                port.report("INVALID_CALL_REDIRECTED", " redirects a transfer to no host");
             }
         }));
     }
 
     /** Makes one call that concerns the hosts. */
     public void makeAboutHosts(int via, DrawSequence draws) {
-        calls.repeatable(via, draws.oneOf(ofHosts()));
+        new OperatorCalls(network).repeatable(via, draws.oneOf(ofHosts()));
     }
 
     private List<HostCall<?>> ofCatalog(long groupId, long node) {
         return List.of(
-                this.<Placements>invalid(
-                        CATALOG,
-                        "an empty page",
-                        "a page has",
-                        (port, done) -> port.core().catalog().list(0, 0, done)),
-                this.<Placements>invalid(
-                        CATALOG,
-                        "an oversized page",
-                        "a page has",
-                        (port, done) -> port.core().catalog().list(0, CatalogCalls.PAGE_MAX + 1, done)),
-                this.<Void>invalid(
+                page("an empty page", 0),
+                page("an oversized page", CatalogCalls.PAGE_MAX + 1),
+                change(
                         CATALOG,
                         "a second catalog",
                         "at least 1",
-                        (port, done) -> port.core().catalog().create(CATALOG, List.of(node), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.create(CATALOG, List.of(node), done)),
+                change(
                         groupId,
                         "a move to no hosts",
                         "different hosts",
-                        (port, done) -> port.core().catalog().move(groupId, List.of(), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.move(groupId, List.of(), done)),
+                change(
                         groupId,
                         "two replicas on a host",
                         "different hosts",
-                        (port, done) -> port.core().catalog().move(groupId, List.of(node, node), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.move(groupId, List.of(node, node), done)),
+                change(
                         UNUSED,
                         "a group on no host",
                         "is not a host",
-                        (port, done) -> port.core().catalog().create(UNUSED, List.of((long) UNUSED), done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.create(UNUSED, List.of((long) UNUSED), done)),
+                change(
                         UNUSED,
                         "the deletion of no group",
                         "does not exist",
-                        (port, done) -> port.core().catalog().delete(UNUSED, done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.delete(UNUSED, done)),
+                change(
                         CATALOG,
                         "the deletion of the catalog",
                         "at least 1",
-                        (port, done) -> port.core().catalog().delete(CATALOG, done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.delete(CATALOG, done)),
+                change(
                         groupId,
                         "the removal of no member",
                         "is not a member",
-                        (port, done) -> port.core().catalog().changeMembers(groupId, UNUSED, 0, done)),
-                this.<Void>invalid(
+                        (catalog, done) -> catalog.changeMembers(groupId, UNUSED, 0, done)),
+                change(
                         groupId,
                         "the addition of no host",
                         "is not a host",
-                        (port, done) -> port.core().catalog().changeMembers(groupId, 0, UNUSED, done)));
+                        (catalog, done) -> catalog.changeMembers(groupId, 0, UNUSED, done)));
+    }
+
+    private HostCall<Placements> page(String name, int limit) {
+        return invalid(
+                CATALOG,
+                name,
+                "a page has",
+                (port, done) -> port.core().catalog().list(0, limit, done));
+    }
+
+    private HostCall<Void> change(
+            long groupId, String name, String reason, BiConsumer<CatalogCalls, Consumer<GroupReply<Void>>> start) {
+        return invalid(
+                groupId, name, reason, (port, done) -> start.accept(port.core().catalog(), done));
     }
 
     private List<HostCall<?>> ofHosts() {
@@ -205,7 +193,7 @@ public final class InvalidCalls {
                 .hosts()
                 .onJoinRequest(new Applicant(address, diskId, certified))
                 .isPresent()) {
-            world.report(ServedHosts.REPLY, "STRANGER_ADMITTED", Sentence.node(port.node()), " admits a stranger");
+            port.report("STRANGER_ADMITTED", " admits a stranger");
         }
     }
 
@@ -230,17 +218,12 @@ public final class InvalidCalls {
     /** @param reason a pattern that its refusal contains */
     private <T> HostCall<T> invalid(long groupId, String name, String reason, HostCall.Start<T> start) {
         return new HostCall<>(groupId, false, name, (port, done) -> {
-            cluster.onActivity(CATALOG);
+            network.cluster.onActivity(CATALOG);
             AdminOracle oracle = new AdminOracle(network, port.node(), name);
             start.at(port, reply -> {
                 oracle.check(reply, groupId, Pattern.compile(reason).asPredicate());
                 if (reply instanceof GroupReply.Done) {
-                    world.report(
-                            ServedHosts.REPLY,
-                            "INVALID_CALL_SERVED",
-                            Sentence.node(port.node()),
-                            " serves the call for ",
-                            name);
+                    port.report("INVALID_CALL_SERVED", " serves the call for ", name);
                 }
                 done.accept(reply);
             });
@@ -255,7 +238,8 @@ public final class InvalidCalls {
         @Override
         public void onProposalEnded(ProposalOutcome outcome) {
             if (!(outcome instanceof ProposalOutcome.Refused)) {
-                world.report(ServedHosts.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
+                network.world.report(
+                        ServedHosts.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
             }
         }
 

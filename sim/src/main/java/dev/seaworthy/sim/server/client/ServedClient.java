@@ -6,6 +6,7 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.event.ClientEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -19,7 +20,6 @@ import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.server.Environment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 
 /**
@@ -83,14 +83,13 @@ final class ServedClient {
 
     /** Creates the subscription of this client. */
     Subscriber newSubscriber() {
-        return new Subscriber(operation(workload.operationsPerClient() + 2L), libraries.application());
+        return new Subscriber(operation(workload.operationsPerClient() + 2L), libraries.application);
     }
 
     /** Lends this client's connections to the operator. */
     OperatorSession newOperatorSession(MembershipAction action) {
         Operation operation = operation(workload.operationsPerClient() + 3L + action.id());
-        operation.begin(() -> "as the operator: "
-                + action.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        operation.begin(() -> "as the operator: " + Sentence.spaced(action.kind()));
         return new OperatorSession(operation, libraries.certifiedRoot().channel());
     }
 
@@ -124,13 +123,13 @@ final class ServedClient {
 
     private void begin(Operation operation) {
         boolean reads = operation.draws.chance(workload.getPpm());
-        if (world.isActive(FaultKind.IDLE) || !reads && world.isActive(FaultKind.READ_ONLY)) {
+        if (world.faults().isActive(FaultKind.IDLE) || !reads && world.faults().isActive(FaultKind.READ_ONLY)) {
             world.emit(() -> new ClientEvent.OperationLeftOut(number, operation.number));
             return;
         }
         begun.add(operation);
         lastBegunNanos = world.now();
-        if (world.isActive(FaultKind.READ_ONLY) || !beginSpecial(operation)) {
+        if (world.faults().isActive(FaultKind.READ_ONLY) || !beginSpecial(operation)) {
             if (reads) {
                 KeyWorkload.read(operation, libraries.draw(operation, 50));
             } else {
@@ -167,7 +166,7 @@ final class ServedClient {
         } else if (application && spec.hasDurableApplication() && draws.percent(25)) {
             AdminWorkload.backUp(operation, libraries.draw(operation, 90));
         } else if (application) {
-            ApplicationWorkload.perform(operation, libraries.application());
+            ApplicationWorkload.perform(operation, libraries.application);
         }
         return locks || leases || users || members || maintenance || application;
     }
