@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.storage.records.CorruptionErrors;
 import dev.seaworthy.storage.records.RecordChecksum;
+import java.util.Arrays;
 
 /**
  * The record of the configuration that the store was initialized with, written once; {@link Configuration#NONE} for a
@@ -42,8 +43,7 @@ public final class ConfigurationRecord {
      */
     public static Configuration decode(byte[] value) {
         RecordChecksum.check(KeyLayout.CONFIGURATION, value, VERSION, OVERHEAD_BYTES);
-        byte[] body = new byte[value.length - OVERHEAD_BYTES];
-        System.arraycopy(value, CONFIGURATION_AT, body, 0, body.length);
+        byte[] body = Arrays.copyOfRange(value, CONFIGURATION_AT, value.length - RecordChecksum.BYTES);
         try {
             return ConfigurationCodec.decode(body);
         } catch (IllegalArgumentException e) {

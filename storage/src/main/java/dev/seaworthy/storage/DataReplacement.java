@@ -139,10 +139,8 @@ public final class DataReplacement {
         if (Files.exists(data)) {
             // A service may start its node at any time.
             DirectoryLock lock = DirectoryLock.acquire(data);
-            try {
+            try (lock) {
                 moveOut();
-            } finally {
-                lock.close();
             }
         }
     }

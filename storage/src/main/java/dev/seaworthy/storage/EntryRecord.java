@@ -6,6 +6,7 @@ import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.CorruptionErrors;
 import dev.seaworthy.storage.records.LogChain;
 import dev.seaworthy.storage.records.RecordChecksum;
+import java.util.Arrays;
 
 /**
  * The stored form of a log entry. Big-endian:
@@ -65,8 +66,7 @@ public final class EntryRecord {
 
     public static LogEntry decode(byte[] key, byte[] value) {
         RecordChecksum.check(key, value, VERSION, OVERHEAD_BYTES);
-        byte[] payload = new byte[payloadBytesOf(value)];
-        System.arraycopy(value, PAYLOAD_AT, payload, 0, payload.length);
+        byte[] payload = Arrays.copyOfRange(value, PAYLOAD_AT, value.length - RecordChecksum.BYTES);
         try {
             return new LogEntry(KeyLayout.indexOf(key), termOf(value), kindOf(value), timeNanosOf(value), payload);
         } catch (IllegalArgumentException e) {
@@ -86,8 +86,7 @@ public final class EntryRecord {
 
     /** Computes the hash of the log up to and including the entry in a value; verifies nothing. */
     public static long chainOf(byte[] value) {
-        return LogChain.next(
-                beforeOf(value), termOf(value), BigEndian.getInt(value, value.length - RecordChecksum.BYTES));
+        return LogChain.next(beforeOf(value), termOf(value), RecordChecksum.stored(value));
     }
 
     /** Reads the cluster time, in nanoseconds, from a value; verifies and allocates nothing. */

@@ -247,16 +247,14 @@ public final class LevelDbStore implements OrderedStore {
 
     /** LevelDB's binding hands over characters beyond U+FFFF in an encoding that no file system knows. */
     static void requireUsable(String path) {
-        path.codePoints()
-                .filter(Character::isSupplementaryCodePoint)
-                .findFirst()
-                .ifPresent(character -> {
-                    throw new StoreException(
-                            "LevelDB cannot use the directory " + path + " because its path contains the"
-                                    + " character " + Character.toString(character) + " (U+"
-                                    + Integer.toHexString(character).toUpperCase(Locale.ROOT)
-                                    + "): rename it, or name another directory");
-                });
+        for (int character : path.codePoints().toArray()) {
+            if (Character.isSupplementaryCodePoint(character)) {
+                throw new StoreException("LevelDB cannot use the directory " + path + " because its path contains the"
+                        + " character " + Character.toString(character) + " (U+"
+                        + Integer.toHexString(character).toUpperCase(Locale.ROOT)
+                        + "): rename it, or name another directory");
+            }
+        }
     }
 
     private static void undo(Path directory, DB db) {

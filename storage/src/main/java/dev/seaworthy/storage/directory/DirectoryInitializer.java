@@ -39,14 +39,12 @@ public final class DirectoryInitializer {
             Files.write(path.resolve(INITIALISING), new byte[0]);
             Directories.sync(path);
             DirectoryLock lock = DirectoryLock.acquire(path);
-            try {
+            try (lock) {
                 if (Files.exists(path.resolve(IDENTITY))) {
                     // Another process has initialized the directory since the check above.
                     throw notEmpty(path);
                 }
                 createContents(folder, identity, log);
-            } finally {
-                lock.close();
             }
         } catch (IOException e) {
             throw new StoreException("no data directory could be made at " + path, e);

@@ -10,6 +10,7 @@ import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -22,7 +23,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /** The file {@code identity}: the owner of a data directory, and its format. Stateless. */
 public final class IdentityFile {
@@ -182,10 +182,8 @@ public final class IdentityFile {
     }
 
     private static String checksum(String text) {
-        CRC32C crc = new CRC32C();
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        crc.update(bytes, 0, bytes.length);
-        return String.format(Locale.ROOT, "%08x", (int) crc.getValue());
+        return String.format(Locale.ROOT, "%08x", RecordChecksum.of(bytes, 0, bytes.length));
     }
 
     public static byte[] read(Path path) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /**
  * A host's storage on a {@link SharedLog} and a shared {@link BlobStore}. Makes all decisions on the host's thread, and
@@ -176,59 +177,51 @@ public final class GroupStorage implements HostStorage {
 
     @Override
     public void create(ReplicaId id, Configuration initial, long version, Consumer<Stored> then) {
-        scheduler.change(
-                () -> {
-                    Stored stored = log.create(id, initial, version);
-                    return () -> then.accept(stored);
-                },
-                false);
+        change(() -> log.create(id, initial, version), /* needsCommit= */ false, then);
     }
 
     @Override
     public void saveImage(ReplicaId id, ReplicaImage image, Consumer<SnapshotMeta> then, Consumer<String> onFailure) {
         Runnable[] result = new Runnable[1];
-        shared.workers()
-                .submit(
-                        StorageWorkers.Lane.SAVE,
-                        () -> {
-                            try {
-                                image.database().installFor(id);
-                                SnapshotMeta snapshot = new SnapshotArchive(new PrefixedBlobs(blobs, id))
-                                        .save(
-                                                image.last(),
-                                                image.timeNanos(),
-                                                image.last().index(),
-                                                Configuration.ofVoters(List.of(id.member())),
-                                                image.state());
-                                new SnapshotReader(new PrefixedBlobs(blobs, id), snapshot).verify();
-                                result[0] = () -> then.accept(snapshot);
-                            } catch (IOException | RuntimeException e) {
-                                result[0] = () ->
-                                        onFailure.accept(e instanceof StoreException ? e.getMessage() : e.toString());
-                            }
-                        },
-                        () -> result[0].run());
+        Runnable work = () -> {
+            try {
+                SnapshotMeta snapshot = install(id, image);
+                result[0] = () -> then.accept(snapshot);
+            } catch (IOException | RuntimeException e) {
+                result[0] = () -> onFailure.accept(e instanceof StoreException ? e.getMessage() : e.toString());
+            }
+        };
+        shared.workers().submit(StorageWorkers.Lane.SAVE, work, () -> result[0].run());
+    }
+
+    private SnapshotMeta install(ReplicaId id, ReplicaImage image) throws IOException {
+        image.database().installFor(id);
+        BlobStore own = new PrefixedBlobs(blobs, id);
+        Configuration alone = Configuration.ofVoters(List.of(id.member()));
+        SnapshotMeta snapshot = new SnapshotArchive(own)
+                .save(image.last(), image.timeNanos(), image.last().index(), alone, image.state());
+        new SnapshotReader(own, snapshot).verify();
+        return snapshot;
     }
 
     @Override
     public void createFrom(ReplicaId id, SnapshotMeta snapshot, long version, Consumer<Stored> then) {
         foundBlobs.put(id, List.of(SnapshotArchive.nameOf(snapshot)));
-        scheduler.change(
-                () -> {
-                    Stored stored = log.createFrom(id, snapshot, version);
-                    return () -> then.accept(stored);
-                },
-                false);
+        change(() -> log.createFrom(id, snapshot, version), /* needsCommit= */ false, then);
     }
 
     @Override
     public void read(ReplicaId id, long firstIndex, long lastIndex, Consumer<List<LogEntry>> then) {
-        scheduler.change(
-                () -> {
-                    List<LogEntry> entries = log.tryRead(id, firstIndex, lastIndex);
-                    return () -> then.accept(entries);
-                },
-                true);
+        change(() -> log.tryRead(id, firstIndex, lastIndex), /* needsCommit= */ true, then);
+    }
+
+    /** Queues a step for the log, and passes on its result once it is durable; see {@link LogScheduler#change}. */
+    private <T> void change(Supplier<T> step, boolean needsCommit, Consumer<T> then) {
+        Supplier<Runnable> work = () -> {
+            T result = step.get();
+            return () -> then.accept(result);
+        };
+        scheduler.change(work, needsCommit);
     }
 
     @Override

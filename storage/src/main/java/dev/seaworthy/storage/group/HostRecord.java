@@ -1,8 +1,8 @@
 package dev.seaworthy.storage.group;
 
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * The counters of a host: a format byte, 1, the fields with 8 bytes each, and a CRC32C of all that.
@@ -27,7 +27,7 @@ record HostRecord(long starts, long catalogVersion, long replicas, long lostRepl
                 .putLong(catalogVersion)
                 .putLong(replicas)
                 .putLong(lostReplicaId);
-        return out.putInt(checksum(out.array())).array();
+        return out.putInt(RecordChecksum.of(out.array(), 0, CHECKED_BYTES)).array();
     }
 
     /** @param bytes null if the record is missing */
@@ -35,16 +35,10 @@ record HostRecord(long starts, long catalogVersion, long replicas, long lostRepl
         if (bytes == null
                 || bytes.length != CHECKED_BYTES + Integer.BYTES
                 || bytes[0] != FORMAT
-                || ByteBuffer.wrap(bytes).getInt(CHECKED_BYTES) != checksum(bytes)) {
+                || RecordChecksum.stored(bytes) != RecordChecksum.of(bytes, 0, CHECKED_BYTES)) {
             throw new AmnesiaException("the record of which groups this host holds is missing or damaged");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes, 1, CHECKED_BYTES);
         return new HostRecord(in.getLong(), in.getLong(), in.getLong(), in.getLong());
-    }
-
-    private static int checksum(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, CHECKED_BYTES);
-        return (int) crc.getValue();
     }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <p>Immutable and thread safe.
  */
-public final class FreeSpaceGuard {
+public record FreeSpaceGuard(Path directory, LevelDbOptions options) {
     /** The maximum number of tables, each the size of a write buffer, that wait for a compaction. */
     private static final int FRESH_TABLES = 12;
     /** A compaction below the first level reads up to 25 tables of 2 MiB, and with the next level a little more. */
@@ -45,14 +45,6 @@ public final class FreeSpaceGuard {
     private static final long PLENTY_BYTES = 1L << 30;
     /** The size of a change in a batch beyond its key and value. */
     private static final int CHANGE_OVERHEAD_BYTES = 11;
-
-    private final Path directory;
-    private final LevelDbOptions options;
-
-    public FreeSpaceGuard(Path directory, LevelDbOptions options) {
-        this.directory = directory;
-        this.options = options;
-    }
 
     /**
      * Checks that there is enough space to write this many bytes, and everything that LevelDB may write besides.

@@ -3,13 +3,13 @@ package dev.seaworthy.storage.leveldb;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LevelDbCondition.Ending;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * Where the current value of each entry key lies in the only log file of a LevelDB database. Takes 20 bytes per key.
@@ -55,8 +55,8 @@ final class LevelDbLogIndex {
     }
 
     private static Value locate(long index, int offset, ByteBuffer value) {
-        return new Value(
-                index, offset, value.remaining(), checksum(value.array(), value.position(), value.remaining()));
+        int checksum = RecordChecksum.of(value.array(), value.position(), value.remaining());
+        return new Value(index, offset, value.remaining(), checksum);
     }
 
     /** @throws DamagedStoreException if an index of the file would lack a batch */
@@ -80,11 +80,5 @@ final class LevelDbLogIndex {
 
     Value get(int position) {
         return new Value(indexes[position], offsets[position], sizes[position], checksums[position]);
-    }
-
-    static int checksum(byte[] data, int from, int bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(data, from, bytes);
-        return (int) crc.getValue();
     }
 }

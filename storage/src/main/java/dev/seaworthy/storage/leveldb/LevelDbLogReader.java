@@ -8,6 +8,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -99,7 +100,7 @@ public final class LevelDbLogReader implements OrderedStore {
 
     private byte[] read(RandomFile file, LevelDbLogIndex.Value value) throws IOException {
         byte[] content = LevelDbLogScan.readData(file, 0, value.offset(), value.bytes());
-        if (LevelDbLogIndex.checksum(content, 0, content.length) != value.checksum()) {
+        if (RecordChecksum.of(content, 0, content.length) != value.checksum()) {
             throw new DamagedStoreException(log, value.offset(), "a value has a wrong checksum", null);
         }
         return content;

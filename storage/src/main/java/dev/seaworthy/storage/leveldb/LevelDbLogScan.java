@@ -3,13 +3,13 @@ package dev.seaworthy.storage.leveldb;
 import dev.seaworthy.storage.LevelDbCondition.Ending;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.zip.CRC32C;
 
 /**
  * Reads a file in LevelDB's log format, which its log files and its MANIFEST use, and determines how it ends.
@@ -245,9 +245,7 @@ public final class LevelDbLogScan {
         if (end < 0 || end > fileBytes) {
             return -1;
         }
-        CRC32C crc = new CRC32C();
-        crc.update(blockOf(at), at % BLOCK_BYTES + TYPE_AT, end - at - TYPE_AT);
-        int value = (int) crc.getValue();
+        int value = RecordChecksum.of(blockOf(at), at % BLOCK_BYTES + TYPE_AT, end - at - TYPE_AT);
         return storedAt(at) == masked(value) ? end : -1;
     }
 
@@ -289,17 +287,9 @@ public final class LevelDbLogScan {
 
     /** The offset of the next sound fragment after this one that begins a record; negative if there is none. */
     private int nextBeginning(int after) {
-        int end = Math.min(blockEnd(after), written);
-        for (int at = after + 1; at < end; at++) {
+        for (int at = after + 1; at < written; at++) {
             if (isBeginning(at)) {
                 return at;
-            }
-        }
-        for (int start = blockEnd(after); start < written; start += BLOCK_BYTES) {
-            for (int at = start; at < Math.min(start + BLOCK_BYTES, written); at++) {
-                if (isBeginning(at)) {
-                    return at;
-                }
             }
         }
         return -1;

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.files.RandomFile;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -119,7 +120,7 @@ public final class LevelDbPairs {
         }
         byte[] bytes = table.readFully(block.offset(), block.bytes() + TRAILER_BYTES);
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        int checksum = LevelDbLogScan.masked(LevelDbLogIndex.checksum(bytes, 0, block.bytes() + 1));
+        int checksum = LevelDbLogScan.masked(RecordChecksum.of(bytes, 0, block.bytes() + 1));
         if (bytes[block.bytes()] != 0 || in.getInt(block.bytes() + 1) != checksum) {
             return;
         }

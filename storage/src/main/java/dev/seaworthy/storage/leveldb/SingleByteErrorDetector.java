@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.leveldb;
 
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.util.zip.CRC32C;
 
 /**
@@ -60,7 +61,8 @@ final class SingleByteErrorDetector {
     }
 
     private static boolean isInChecksum(byte[] file, int from, int to, int stored) {
-        int difference = LevelDbLogScan.masked(checksum(file, from, to)) ^ LevelDbLogScan.masked(stored);
+        int difference =
+                LevelDbLogScan.masked(RecordChecksum.of(file, from, to - from)) ^ LevelDbLogScan.masked(stored);
         return Integer.numberOfLeadingZeros(difference) / Byte.SIZE
                         + Integer.numberOfTrailingZeros(difference) / Byte.SIZE
                 == Integer.BYTES - 1;
@@ -71,7 +73,7 @@ final class SingleByteErrorDetector {
         while (zerosFrom > from && file[zerosFrom - 1] == 0) {
             zerosFrom--;
         }
-        int difference = checksum(file, from, to) ^ stored;
+        int difference = RecordChecksum.of(file, from, to - from) ^ stored;
         for (int at = to; at > from; at--) {
             int last = STEP_BY_HIGHEST[difference >>> 24];
             difference = (difference ^ STEPS[last]) << Byte.SIZE | last;
@@ -81,11 +83,5 @@ final class SingleByteErrorDetector {
             }
         }
         return false;
-    }
-
-    private static int checksum(byte[] file, int from, int to) {
-        CRC32C crc = new CRC32C();
-        crc.update(file, from, to - from);
-        return (int) crc.getValue();
     }
 }

@@ -10,7 +10,6 @@ import dev.seaworthy.storage.LogStartRecord;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.records.BatchHeader;
-import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.CorruptionErrors;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ public final class HeadRecords implements OrderedStore.Visitor {
             case KeyLayout.LOG_START_PREFIX -> {
                 requireSound(key, value, LogStartRecord.VERSION);
                 start = LogStartRecord.decode(value);
-                startChecksum = BigEndian.getInt(value, value.length - RecordChecksum.BYTES);
+                startChecksum = RecordChecksum.stored(value);
             }
             case KeyLayout.CONFIGURATION_PREFIX -> {
                 requireSound(key, value, ConfigurationRecord.VERSION);
@@ -65,9 +64,7 @@ public final class HeadRecords implements OrderedStore.Visitor {
     }
 
     private static void requireSound(byte[] key, byte[] value, byte version) {
-        boolean sound = value.length > RecordChecksum.BYTES
-                && BigEndian.getInt(value, value.length - RecordChecksum.BYTES) == RecordChecksum.checksum(key, value);
-        if (!sound) {
+        if (value.length <= RecordChecksum.BYTES || !RecordChecksum.matches(key, value)) {
             throw new AmnesiaException(KeyLayout.describe(key) + " has a wrong checksum");
         }
         if (value[0] != version) {

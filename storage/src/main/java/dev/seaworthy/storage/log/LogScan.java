@@ -176,15 +176,13 @@ public final class LogScan implements OrderedStore.Visitor {
 
     private void finish(DurabilityMarks marks) {
         if (terms.lastIndex() < head.covered().index()) {
-            recordDamage(
-                    terms.lastIndex() + 1,
-                    "the log ends at entry " + terms.lastIndex() + ", though its snapshot covers entry "
-                            + head.covered().index());
+            recordDamageAtEnd("the log ends at entry " + terms.lastIndex() + ", though its snapshot covers entry "
+                    + head.covered().index());
             beginAfterSnapshot();
         }
         BatchHeader newest = head.newest();
         if (head.headerTrouble() != null) {
-            recordDamage(terms.lastIndex() + 1, head.headerTrouble());
+            recordDamageAtEnd(head.headerTrouble());
         }
         if (newest != null) {
             holdAgainst(newest);
@@ -207,9 +205,7 @@ public final class LogScan implements OrderedStore.Visitor {
         }
         long end = last.entry().index();
         if (terms.lastIndex() < end) {
-            recordDamage(
-                    terms.lastIndex() + 1,
-                    "log entry " + (terms.lastIndex() + 1) + " is missing, though the log went on to " + end);
+            recordDamageAtEnd("log entry " + (terms.lastIndex() + 1) + " is missing, though the log went on to " + end);
         } else if (terms.lastIndex() > end) {
             recordDamage(end + 1, "log entry " + (end + 1) + " is stored, though the log ended before it");
             cutAfter(end);
@@ -245,23 +241,21 @@ public final class LogScan implements OrderedStore.Visitor {
         DurabilityMark mark = marks.newest();
         long found = newest == null ? 0 : newest.sequence();
         if (mark == null) {
-            recordDamage(
-                    terms.lastIndex() + 1,
-                    "no mark of the last batch can be read: there may have been one after batch " + found);
+            recordDamageAtEnd("no mark of the last batch can be read: there may have been one after batch " + found);
             return;
         }
         lastMet = Math.max(lastMet, mark.lastIndex());
         if (mark.sequence() > found) {
-            recordDamage(
-                    terms.lastIndex() + 1,
-                    "batch " + mark.sequence() + " was acknowledged, the last that is there is " + found);
+            recordDamageAtEnd("batch " + mark.sequence() + " was acknowledged, the last that is there is " + found);
         } else if (mark.sequence() == found && mark.headerHash() != newest.hash()) {
-            recordDamage(terms.lastIndex() + 1, "batch " + found + " is not the one that was acknowledged");
+            recordDamageAtEnd("batch " + found + " is not the one that was acknowledged");
         } else if (marks.newestPossible() > found) {
-            recordDamage(
-                    terms.lastIndex() + 1,
-                    "a mark of the last batch is damaged: there may have been one after batch " + found);
+            recordDamageAtEnd("a mark of the last batch is damaged: there may have been one after batch " + found);
         }
+    }
+
+    private void recordDamageAtEnd(String what) {
+        recordDamage(terms.lastIndex() + 1, what);
     }
 
     private void recordDamage(long index, String what) {

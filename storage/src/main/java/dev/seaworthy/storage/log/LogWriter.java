@@ -11,7 +11,6 @@ import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.records.BatchHeader;
-import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.CorruptionErrors;
 import dev.seaworthy.storage.records.LogPosition;
 import dev.seaworthy.storage.records.RecordChecksum;
@@ -96,7 +95,7 @@ public final class LogWriter {
         }
         if (start != null) {
             byte[] record = LogStartRecord.encode(start);
-            startChecksum = checksumOf(record);
+            startChecksum = RecordChecksum.stored(record);
             changes.put(KeyLayout.LOG_START, record);
         }
         long found = header == null ? 0 : header.sequence();
@@ -138,7 +137,7 @@ public final class LogWriter {
         int newChecksum = startChecksum;
         if (batch.start() != null) {
             byte[] record = LogStartRecord.encode(batch.start());
-            newChecksum = checksumOf(record);
+            newChecksum = RecordChecksum.stored(record);
             changes.put(KeyLayout.LOG_START, record);
         }
         List<LogEntry> entries = batch.entries();
@@ -237,9 +236,5 @@ public final class LogWriter {
 
     private BatchHeader next(long sequence, long previousHash, long firstIndex) {
         return new BatchHeader(sequence, previousHash, firstIndex, base, last, garbageFrom, startChecksum);
-    }
-
-    private static int checksumOf(byte[] record) {
-        return BigEndian.getInt(record, record.length - RecordChecksum.BYTES);
     }
 }

@@ -18,16 +18,10 @@ import java.util.List;
  * Compacted entries that have not been deleted yet are left out.
  *
  * <p>Used by one thread at a time.
+ *
+ * @param onDamage called when a scan has met a damaged block
  */
-public final class PointReadFallback implements OrderedStore {
-    private final OrderedStore store;
-    private final Runnable onDamage;
-
-    /** @param onDamage called when a scan has met a damaged block */
-    public PointReadFallback(OrderedStore store, Runnable onDamage) {
-        this.store = store;
-        this.onDamage = onDamage;
-    }
+public record PointReadFallback(OrderedStore store, Runnable onDamage) implements OrderedStore {
 
     @Override
     public void scan(byte[] from, byte[] to, Visitor visitor) {

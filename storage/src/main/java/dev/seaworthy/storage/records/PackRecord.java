@@ -46,7 +46,7 @@ public final class PackRecord {
     /** The records in a value; none unless it is an intact pack. */
     public static List<byte[]> decode(byte[] key, byte[] value) {
         int end = value.length - RecordChecksum.BYTES;
-        if (!resembles(value) || end < 1 || BigEndian.getInt(value, end) != RecordChecksum.checksum(key, value)) {
+        if (!resembles(value) || end < 1 || !RecordChecksum.matches(key, value)) {
             return List.of();
         }
         List<byte[]> records = new ArrayList<>();

@@ -36,7 +36,7 @@ public final class RecordChecksum {
         if (record.length < bytesMin) {
             throw CorruptionErrors.of(key, "has " + record.length + " bytes, at least " + bytesMin + " are needed");
         }
-        int stored = BigEndian.getInt(record, record.length - BYTES);
+        int stored = stored(record);
         int computed = checksum(key, record);
         if (stored != computed) {
             throw CorruptionErrors.of(
@@ -46,9 +46,17 @@ public final class RecordChecksum {
 
     /** Whether this is a sound record in another version of its format. */
     public static boolean isOfOtherVersion(byte[] key, byte[] record, byte version) {
-        return record.length > BYTES
-                && record[0] != version
-                && BigEndian.getInt(record, record.length - BYTES) == checksum(key, record);
+        return record.length > BYTES && record[0] != version && matches(key, record);
+    }
+
+    /** Whether a record of at least {@link #BYTES} bytes ends with its checksum. */
+    public static boolean matches(byte[] key, byte[] record) {
+        return stored(record) == checksum(key, record);
+    }
+
+    /** The checksum with which a record ends; verifies nothing. */
+    public static int stored(byte[] record) {
+        return BigEndian.getInt(record, record.length - BYTES);
     }
 
     /** The CRC32C of a key and of all bytes of its record but the last four. */
@@ -56,6 +64,13 @@ public final class RecordChecksum {
         CRC32C crc = new CRC32C();
         crc.update(key, 0, key.length);
         crc.update(record, 0, record.length - BYTES);
+        return (int) crc.getValue();
+    }
+
+    /** The CRC32C of a part of an array, for the formats that have no key. */
+    public static int of(byte[] bytes, int from, int count) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, from, count);
         return (int) crc.getValue();
     }
 }

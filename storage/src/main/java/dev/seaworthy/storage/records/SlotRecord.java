@@ -18,8 +18,7 @@ public final class SlotRecord {
      */
     public static byte[] readIfValid(byte[] key, byte[] slot, byte version, int bytes) {
         byte[] value = Arrays.copyOf(slot, bytes);
-        if (BigEndian.getInt(value, bytes - RecordChecksum.BYTES) != RecordChecksum.checksum(key, value)
-                || value[0] == 0) {
+        if (!RecordChecksum.matches(key, value) || value[0] == 0) {
             return null;
         }
         if (value[0] != version) {

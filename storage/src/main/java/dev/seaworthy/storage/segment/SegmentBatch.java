@@ -4,11 +4,11 @@ import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.SegmentDirectory;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * A batch of changes at its place in a segment file. Big-endian:
@@ -154,9 +154,7 @@ public record SegmentBatch(long segment, int offset, ByteBuffer encoded) {
     }
 
     private static int checksum(ByteBuffer encoded) {
-        CRC32C crc = new CRC32C();
-        crc.update(encoded.array(), VERSION_AT, encoded.limit() - VERSION_AT);
-        return (int) crc.getValue();
+        return RecordChecksum.of(encoded.array(), VERSION_AT, encoded.limit() - VERSION_AT);
     }
 
     long sequence() {

@@ -8,6 +8,7 @@ import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.RecordChecksum;
 import dev.seaworthy.storage.records.SnapshotMetaCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -93,8 +94,7 @@ public final class SnapshotFormat {
         manifest[0] = VERSION;
         System.arraycopy(meta, 0, manifest, 1, meta.length);
         RecordChecksum.close(bytesOf(nameOf(snapshot)), manifest);
-        byte[] end = new byte[manifest.length + Integer.BYTES];
-        System.arraycopy(manifest, 0, end, 0, manifest.length);
+        byte[] end = Arrays.copyOf(manifest, manifest.length + Integer.BYTES);
         BigEndian.putInt(end, manifest.length, manifest.length);
         return end;
     }
@@ -112,9 +112,7 @@ public final class SnapshotFormat {
             throw damaged(name, "it has no manifest at its end");
         }
         byte[] manifest = blobs.read(name, sizeAt - bytes, bytes);
-        boolean sound = BigEndian.getInt(manifest, bytes - RecordChecksum.BYTES)
-                == RecordChecksum.checksum(bytesOf(name), manifest);
-        if (!sound) {
+        if (!RecordChecksum.matches(bytesOf(name), manifest)) {
             throw damaged(name, "its manifest has a wrong checksum");
         }
         if (manifest[0] != VERSION) {

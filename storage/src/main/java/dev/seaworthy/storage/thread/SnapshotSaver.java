@@ -16,12 +16,12 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A snapshot leaves the space free that the log's last batches need. If space runs low, or there is no file
  * descriptor, the partial file is deleted and the attempt is postponed.
+ *
+ * @param space measures the disk of the archive
+ * @param cancelled whether the attempt in progress is to end early, as if the disk were full
  */
-public final class SnapshotSaver {
-    private final SnapshotArchive archive;
-    private final SpaceGauge space;
-    private final StorageLimits limits;
-    private final BooleanSupplier cancelled;
+public record SnapshotSaver(
+        SnapshotArchive archive, SpaceGauge space, StorageLimits limits, BooleanSupplier cancelled) {
 
     /** The result of one attempt. */
     public sealed interface Attempt {}
@@ -38,18 +38,6 @@ public final class SnapshotSaver {
 
     /** The state machine's view has thrown this exception. The replica must halt. */
     public record ViewFailed(Throwable cause) implements Attempt {}
-
-    /**
-     * Creates a saver for the archive on the disk that {@code space} measures.
-     *
-     * @param cancelled whether the attempt in progress is to end early, as if the disk were full
-     */
-    public SnapshotSaver(SnapshotArchive archive, SpaceGauge space, StorageLimits limits, BooleanSupplier cancelled) {
-        this.cancelled = cancelled;
-        this.archive = archive;
-        this.space = space;
-        this.limits = limits;
-    }
 
     /**
      * Makes one attempt. The parameters are those of {@link SnapshotArchive#save}.
