@@ -143,7 +143,7 @@ public final class AuthCodec {
         boolean known = state.users().stream()
                 .flatMap(user -> user.roles().stream())
                 .allMatch(role -> role.equals(User.ROOT) || state.role(role) != null);
-        boolean sane = state.isUsed()
+        boolean sane = state.hasEverChanged()
                 && known
                 && state.enabled() == state.secret().length > 0
                 && (!state.enabled() || state.user(User.ROOT) != null)

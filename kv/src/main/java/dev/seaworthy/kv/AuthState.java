@@ -237,14 +237,9 @@ public final class AuthState {
         return others;
     }
 
-    /** Whether there was ever a user or a role. */
-    public boolean isUsed() {
-        return revision > 1;
-    }
-
     /** Adds this to the digest of something larger, which does not change as long as there was never a user. */
     Digest addTo(Digest larger) {
-        if (!isUsed()) {
+        if (!hasEverChanged()) {
             return larger;
         }
         if (encoded == null) {

@@ -163,7 +163,7 @@ public final class KvStateMachine implements StateMachine, IncrementalWork, Dige
                 buffered.write(LARGE_TRANSACTIONS_PREFIX);
             }
             boolean leases = store.hasLeases();
-            boolean users = store.auth().isUsed();
+            boolean users = store.auth().hasEverChanged();
             buffered.write(
                     users ? leases ? VERSION_WITH_BOTH : VERSION_WITH_USERS : leases ? VERSION_WITH_LEASES : VERSION);
             buffered.writeLong(lastApplied);

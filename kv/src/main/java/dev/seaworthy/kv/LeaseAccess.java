@@ -19,13 +19,7 @@ public final class LeaseAccess {
         if (!store.auth().enabled()) {
             return null;
         }
-        Reason unknown = store.auth().rejectionReason(by);
-        if (unknown != null) {
-            return unknown;
-        }
-        return leases.stream().allMatch(new PermissionChecker(store, by.user())::writesAllOf)
-                ? null
-                : Reason.PERMISSION_DENIED;
+        return PermissionChecker.objection(store, by, checker -> leases.stream().allMatch(checker::writesAllOf));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.seaworthy.kv.Permission.Access;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Decides what a user may do in one state of the store, by etcd's rules: a user needs read permission for every pair
@@ -17,16 +18,20 @@ import java.util.List;
 record PermissionChecker(StoreView store, String user) {
     /** Returns why a command cannot be executed for this user, or null if it can. */
     static Reason rejectionReason(StoreView store, Identity by, KvCommand command) {
-        Reason unknown = store.auth().rejectionReason(by);
-        boolean permitted = unknown == null && new PermissionChecker(store, by.user()).permits(command);
-        return unknown == null && !permitted ? Reason.PERMISSION_DENIED : unknown;
+        return objection(store, by, checker -> checker.permits(command));
     }
 
     /** Returns why a query cannot be answered to this user, or null if it can. */
     static Reason rejectionReason(StoreView store, Identity by, KvQuery query) {
+        return objection(store, by, checker -> checker.permits(query));
+    }
+
+    /** Returns why this user is not accepted or fails the test, or null if it passes. */
+    static Reason objection(StoreView store, Identity by, Predicate<PermissionChecker> permits) {
         Reason unknown = store.auth().rejectionReason(by);
-        boolean permitted = unknown == null && new PermissionChecker(store, by.user()).permits(query);
-        return unknown == null && !permitted ? Reason.PERMISSION_DENIED : unknown;
+        return unknown != null || permits.test(new PermissionChecker(store, by.user()))
+                ? unknown
+                : Reason.PERMISSION_DENIED;
     }
 
     private boolean permits(KvCommand command) {

@@ -121,20 +121,17 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
             return MemberCodec.encodeAnswer(null);
         }
         MemberRecord record = null;
-        MemberDirectory next;
+        MemberDirectory next = directory;
         if (command instanceof MemberCommand.Enroll enroll) {
             record = NodeIdAllocator.record(directory, enroll);
-            next = record == null ? directory : directory.with(record);
         } else if (command instanceof MemberCommand.Describe describe) {
             record = describedRecord(describe.record());
-            next = record == null ? directory : directory.with(record);
         } else if (command instanceof MemberCommand.Introduce introduce) {
             record = introducedRecord(introduce.record());
-            next = record == null ? directory : directory.with(record);
         } else {
             next = directory.without(((MemberCommand.Forget) command).nodeId());
         }
-        setDirectory(next);
+        setDirectory(record == null ? next : next.with(record));
         return MemberCodec.encodeAnswer(record);
     }
 

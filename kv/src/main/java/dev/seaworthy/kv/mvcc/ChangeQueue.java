@@ -2,6 +2,7 @@ package dev.seaworthy.kv.mvcc;
 
 import dev.seaworthy.kv.ComputedList;
 import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.tree.BinarySearch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -136,17 +137,8 @@ public final class ChangeQueue {
     }
 
     private int lastChunkStartingBy(long revision) {
-        int low = 0;
-        int high = (end - 1) / chunkLength;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (chunks[middle].firstRevision <= revision) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
+        int chunkCount = (end - 1) / chunkLength + 1;
+        return BinarySearch.partitionPoint(1, chunkCount, i -> chunks[i].firstRevision <= revision) - 1;
     }
 
     /** Returns a view of the changes of some keys among those at these indexes, which must be of one revision. */
@@ -157,17 +149,7 @@ public final class ChangeQueue {
     }
 
     private int search(int from, int to, Predicate<Change> isBefore) {
-        int low = from;
-        int high = to;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (isBefore.test(get(middle))) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.partitionPoint(from, to, i -> isBefore.test(get(i)));
     }
 
     public Change get(int index) {

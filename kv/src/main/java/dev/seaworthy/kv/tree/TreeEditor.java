@@ -114,17 +114,7 @@ final class TreeEditor<E> {
 
     /** The number of elements of the batch that come before the bound, known to be at least {@code min}. */
     private int countBefore(E bound, List<? extends E> batch, int min) {
-        int low = min;
-        int high = batch.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (order.compare(batch.get(middle), bound) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.partitionPoint(min, batch.size(), i -> order.compare(batch.get(i), bound) < 0);
     }
 
     /** The ranks are relative to the node, and may lie outside it. */
