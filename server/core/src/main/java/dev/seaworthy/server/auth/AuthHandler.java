@@ -20,19 +20,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Serves the {@link AuthRequest}s without a password. */
-public final class AuthHandler {
+public record AuthHandler(ServerContext server, Writer writer) {
     /** The role root permits everything, whatever was granted to it. */
     private static final List<Permission> ROOT_PERMISSIONS =
             List.of(new Permission(KeyRange.all(), Permission.Access.READWRITE));
-
-    private final ServerContext server;
-    private final Writer writer;
-
-    /** Creates a handler. */
-    public AuthHandler(ServerContext server, Writer writer) {
-        this.server = server;
-        this.writer = writer;
-    }
 
     /** Enables authentication. */
     public void enable(AuthRequest.Enable request, ActiveCall<Void> call) {

@@ -11,15 +11,7 @@ import dev.seaworthy.server.state.ServerContext;
 import java.util.function.Consumer;
 
 /** Finds out which user sends a call: the one whom its token names, else the common name of its certificate. */
-public final class Authenticator {
-    private final ServerContext server;
-    private final TokenLeases tokens;
-
-    /** Creates an instance. */
-    public Authenticator(ServerContext server, TokenLeases tokens) {
-        this.server = server;
-        this.tokens = tokens;
-    }
+public record Authenticator(ServerContext server, TokenLeases tokens) {
 
     /** Passes the caller to {@code next}, possibly at once, unless the call ends before. */
     public void authenticate(ActiveCall<?> call, Consumer<Credentials.Verified> next) {

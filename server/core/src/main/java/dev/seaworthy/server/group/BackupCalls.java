@@ -1,5 +1,7 @@
 package dev.seaworthy.server.group;
 
+import static dev.seaworthy.server.group.GroupReply.refused;
+
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
@@ -256,10 +258,6 @@ public final class BackupCalls {
                                                 GroupReply.Failure.UNKNOWN,
                                                 "group " + groupId + " has no data until the command is repeated: "
                                                         + failure.get())));
-    }
-
-    private static <T> GroupReply<T> refused(String message) {
-        return new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message);
     }
 
     private static <T> GroupReply<T> unavailable(long groupId) {

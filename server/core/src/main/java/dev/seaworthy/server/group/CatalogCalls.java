@@ -1,5 +1,7 @@
 package dev.seaworthy.server.group;
 
+import static dev.seaworthy.server.group.GroupReply.refused;
+
 import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
@@ -149,9 +151,5 @@ public final class CatalogCalls {
             done.accept(refused(e.getMessage()));
             return false;
         }
-    }
-
-    private static <T> GroupReply<T> refused(String message) {
-        return new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message);
     }
 }

@@ -98,6 +98,11 @@ public sealed interface GroupReply<T> {
         return new Failed<>(Failure.UNKNOWN, "group " + groupId + ": " + reason.sentence());
     }
 
+    /** A call that any host would refuse in the same way. */
+    static <T> GroupReply<T> refused(String message) {
+        return new Failed<>(Failure.REFUSED, message);
+    }
+
     /** Converts the reason for which a replica has not executed a request. */
     static <T> GroupReply<T> refusal(long groupId, Reason reason, long nextNodeId) {
         return failure(groupId, new ProposalOutcome.Refused(reason, nextNodeId));

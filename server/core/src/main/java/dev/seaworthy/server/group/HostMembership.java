@@ -187,6 +187,6 @@ public final class HostMembership {
     }
 
     private static void refuse(Consumer<GroupReply<Configuration>> done, String message) {
-        done.accept(new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message));
+        done.accept(GroupReply.refused(message));
     }
 }

@@ -1,5 +1,7 @@
 package dev.seaworthy.server.group;
 
+import static dev.seaworthy.server.group.GroupReply.refused;
+
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
@@ -56,10 +58,8 @@ public final class ReplicaCalls {
         // Any host can refuse this, so the answer does not depend on the client reaching the leader.
         catalog.whenCurrent(done, () -> {
             if (isPlacedElsewhere(groupId, nodeId)) {
-                done.accept(new GroupReply.Failed<>(
-                        GroupReply.Failure.REFUSED,
-                        "node " + nodeId + " has no replica of group " + groupId + ": choose one of "
-                                + host.status(groupId).placement().hosts() + ", or move the group to it first"));
+                done.accept(refused("node " + nodeId + " has no replica of group " + groupId + ": choose one of "
+                        + host.status(groupId).placement().hosts() + ", or move the group to it first"));
             } else {
                 transferAtLeader(groupId, nodeId, done);
             }
@@ -82,13 +82,10 @@ public final class ReplicaCalls {
             if (nodeId == status.replica().self().nodeId()) {
                 done.accept(new GroupReply.Done<>(nodeId));
             } else if (nodeId != 0 && !voters.contains(nodeId)) {
-                done.accept(new GroupReply.Failed<>(
-                        GroupReply.Failure.REFUSED,
+                done.accept(refused(
                         "node " + nodeId + " is not a voter of group " + groupId + ": choose one of " + voters));
             } else if (voters.size() == 1) {
-                done.accept(new GroupReply.Failed<>(
-                        GroupReply.Failure.REFUSED,
-                        "group " + groupId + " has only one voter: add a host to it first"));
+                done.accept(refused("group " + groupId + " has only one voter: add a host to it first"));
             } else {
                 transferIfReady(groupId, status.replica(), nodeId, done);
             }

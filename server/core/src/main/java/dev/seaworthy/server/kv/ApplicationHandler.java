@@ -17,15 +17,7 @@ import dev.seaworthy.server.write.Writer;
 import java.util.EnumSet;
 
 /** Serves the {@link ApplicationRequest}s. */
-public final class ApplicationHandler {
-    private final ServerContext server;
-    private final Writer writer;
-
-    /** Creates a handler. */
-    public ApplicationHandler(ServerContext server, Writer writer) {
-        this.server = server;
-        this.writer = writer;
-    }
+public record ApplicationHandler(ServerContext server, Writer writer) {
 
     /** Executes a command of a session. */
     public void submit(ApplicationRequest.Submit request, ActiveCall<ApplicationRequest.Submitted> call) {

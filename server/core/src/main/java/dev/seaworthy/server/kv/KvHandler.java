@@ -14,17 +14,7 @@ import dev.seaworthy.server.write.Write;
 import dev.seaworthy.server.write.Writer;
 
 /** Serves the {@link KvRequest}s that write. */
-public final class KvHandler {
-    private final ServerContext server;
-    private final Writer writer;
-    private final QueryExecutor queries;
-
-    /** Creates a handler. */
-    public KvHandler(ServerContext server, Writer writer, QueryExecutor queries) {
-        this.server = server;
-        this.writer = writer;
-        this.queries = queries;
-    }
+public record KvHandler(ServerContext server, Writer writer, QueryExecutor queries) {
 
     /** Executes a put, a delete or a transaction, when there is budget for its response. */
     public void write(KvRequest.Write request, ActiveCall<KvReply> call) {

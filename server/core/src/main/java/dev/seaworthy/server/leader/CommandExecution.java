@@ -20,27 +20,15 @@ import java.util.function.Consumer;
  * <p>A command that not every release knows is proposed only when every member does: an earlier release would ignore
  * it, and its data would differ. The first such command of its kind is preceded by one that enables the kind
  * permanently.
+ *
+ * <p>{@link TaskExecutor#execute} describes the term and the listener.
  */
-public final class CommandExecution {
-    private final ServerContext server;
-    private final Proposer proposer;
-    private final LeaderTask.Command command;
-    private final long term;
-    private final Consumer<Outcome<byte[]>> listener;
-
-    /** Prepares an execution as {@link TaskExecutor#execute} describes it. */
-    public CommandExecution(
-            ServerContext server,
-            Proposer proposer,
-            LeaderTask.Command command,
-            long term,
-            Consumer<Outcome<byte[]>> listener) {
-        this.server = server;
-        this.proposer = proposer;
-        this.command = command;
-        this.term = term;
-        this.listener = listener;
-    }
+public record CommandExecution(
+        ServerContext server,
+        Proposer proposer,
+        LeaderTask.Command command,
+        long term,
+        Consumer<Outcome<byte[]>> listener) {
 
     /** Starts the execution. */
     public void start() {

@@ -24,20 +24,12 @@ import dev.seaworthy.server.write.Writer;
 import java.time.Duration;
 import java.util.List;
 
-/** Serves the {@link LeaseRequest}s. */
-public final class LeaseHandler {
-    private final ServerContext server;
-    private final Writer writer;
-    private final KeepAliveBatcher keepAlives;
-    private final SeededIds ids;
-
-    /** Creates a handler that takes the ids of new leases from {@code ids}. */
-    public LeaseHandler(ServerContext server, Writer writer, KeepAliveBatcher keepAlives, SeededIds ids) {
-        this.server = server;
-        this.writer = writer;
-        this.keepAlives = keepAlives;
-        this.ids = ids;
-    }
+/**
+ * Serves the {@link LeaseRequest}s.
+ *
+ * @param ids gives the ids of new leases
+ */
+public record LeaseHandler(ServerContext server, Writer writer, KeepAliveBatcher keepAlives, SeededIds ids) {
 
     /** Grants a lease. */
     public void grant(LeaseRequest.Grant request, ActiveCall<LeaseRequest.Granted> call) {

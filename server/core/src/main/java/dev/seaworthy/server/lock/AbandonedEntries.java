@@ -15,16 +15,7 @@ import dev.seaworthy.server.write.Writer;
 import java.util.function.Consumer;
 
 /** Deletes the entries of calls that have failed. Each would block its queue for as long as its lease is kept alive. */
-final class AbandonedEntries {
-    private final ServerContext server;
-    private final Writer writer;
-    private final UnresolvedJoins joins;
-
-    AbandonedEntries(ServerContext server, Writer writer, UnresolvedJoins joins) {
-        this.server = server;
-        this.writer = writer;
-        this.joins = joins;
-    }
+record AbandonedEntries(ServerContext server, Writer writer, UnresolvedJoins joins) {
 
     /**
      * Deletes an entry with the server's authority, because its user may have lost the permission, and retries until

@@ -22,15 +22,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Serves the {@link MemberRequest}s. */
-public final class MemberHandler {
-    private final ServerContext server;
-    private final Writer writer;
-
-    /** Creates a handler. */
-    public MemberHandler(ServerContext server, Writer writer) {
-        this.server = server;
-        this.writer = writer;
-    }
+public record MemberHandler(ServerContext server, Writer writer) {
 
     /** The write for a change. This member does not wait to apply it: a removed member never would. */
     static Write<MemberList> write(MemberRequest.Change change, Identity user) {
