@@ -15,7 +15,7 @@ final class HostDriver implements MainLoop.Driver<GroupHost>, HostBudget {
     private final GroupHost host;
     private final HostEvents events;
     private final ApplyTimeSlice turns = new ApplyTimeSlice(GROUP_TURN_NANOS);
-    private long runBegunNanos;
+    private final ApplyTimeSlice run = new ApplyTimeSlice();
 
     HostDriver(GroupHost host, HostEvents events) {
         this.host = host;
@@ -69,11 +69,7 @@ final class HostDriver implements MainLoop.Driver<GroupHost>, HostBudget {
 
     @Override
     public boolean mayRunGroup(int done) {
-        if (done == 0) {
-            runBegunNanos = System.nanoTime();
-            return true;
-        }
-        return System.nanoTime() - runBegunNanos < ApplyTimeSlice.TURN_NANOS;
+        return run.mayApply(done);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupMemory;
+import dev.seaworthy.node.PendingRequests.FailureOutcomes;
 import dev.seaworthy.node.runtime.CallbackExecutor;
 import dev.seaworthy.node.runtime.Inbox;
 import java.util.concurrent.CompletableFuture;
@@ -25,20 +27,16 @@ final class HostRequests {
 
     HostRequests(Inbox<GroupHost> inbox, CallbackExecutor callbacks, long bytesMax) {
         memory = new GroupMemory(bytesMax);
-        PendingRequests.FailureOutcomes<Object> ends =
-                new PendingRequests.FailureOutcomes<>(() -> Failure.STOPPED, () -> Failure.STOPPED, () -> Failure.LOST);
+        FailureOutcomes<Object> ends = new FailureOutcomes<>(reason -> Failure.STOPPED, () -> Failure.LOST);
         pending = new PendingRequests<>(inbox, callbacks, ends, Integer.MAX_VALUE, Long.MAX_VALUE);
     }
 
     /** Like {@link PendingRequests#submit}, within the share of a group. */
     <O> CompletableFuture<O> submit(
-            long groupId,
-            int bytes,
-            PendingRequests.FailureOutcomes<O> ends,
-            BiConsumer<GroupHost, Consumer<O>> request) {
+            long groupId, int bytes, FailureOutcomes<O> ends, BiConsumer<GroupHost, Consumer<O>> request) {
         long weight = FairShare.REQUEST_OVERHEAD_BYTES + (long) bytes;
         if (!memory.tryTake(groupId, weight)) {
-            return CompletableFuture.completedFuture(ends.overloaded().get());
+            return CompletableFuture.completedFuture(ends.refused().apply(Reason.OVERLOADED));
         }
         CompletableFuture<O> result = new CompletableFuture<>();
         // Not thenApply: if the caller ended that future early, the function would never release the memory.
@@ -51,9 +49,9 @@ final class HostRequests {
     }
 
     @SuppressWarnings("unchecked") // Any other outcome was passed to the request's Consumer<O>.
-    private static <O> O typed(Object outcome, PendingRequests.FailureOutcomes<O> ends) {
+    private static <O> O typed(Object outcome, FailureOutcomes<O> ends) {
         if (outcome instanceof Failure failure) {
-            return (failure == Failure.LOST ? ends.lost() : ends.stopped()).get();
+            return failure == Failure.LOST ? ends.lost().get() : ends.refused().apply(Reason.STOPPED);
         }
         return (O) outcome;
     }

@@ -8,24 +8,15 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /** Gives every group of a host a {@link LoggedStateMachine}. All groups share one rate limit for their warnings. */
-final class LoggedApplications implements GroupApplication.Factory {
-    private final long nodeId;
-    private final GroupApplication.Factory inner;
-    private final long slowThresholdNanos;
-    private final Complaints warnings = LoggedStateMachine.newWarnings();
-
-    LoggedApplications(long nodeId, GroupApplication.Factory inner, long slowThresholdNanos) {
-        this.nodeId = nodeId;
-        this.inner = inner;
-        this.slowThresholdNanos = slowThresholdNanos;
-    }
+record LoggedApplications(long nodeId, GroupApplication.Factory inner, long slowThresholdNanos, Complaints warnings)
+        implements GroupApplication.Factory {
 
     @Override
     public GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks) {
         GroupApplication opened = inner.open(replica, tasks);
         String name = "host " + nodeId + ", group " + replica.groupId();
         return opened.withStateMachine(
-                new LoggedStateMachine(name, opened.stateMachine(), slowThresholdNanos, warnings));
+                new LoggedStateMachine(name, opened.stateMachine(), slowThresholdNanos, warnings, nanos -> {}));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +27,23 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
     private final IncrementalWork work;
     private final long slowThresholdNanos;
     private final Complaints warnings;
+    private final LongConsumer appliedNanos;
 
-    /** @param name begins every message, such as "node 3" */
-    LoggedStateMachine(String name, StateMachine inner, long slowThresholdNanos, Complaints warnings) {
+    /** The time spent on the steps of the next command. */
+    private long preparedNanos;
+
+    /**
+     * @param name begins every message, such as "node 3"
+     * @param appliedNanos gets the time that each command has taken, with all its steps
+     */
+    LoggedStateMachine(
+            String name, StateMachine inner, long slowThresholdNanos, Complaints warnings, LongConsumer appliedNanos) {
         this.name = name;
         this.inner = inner;
         this.work = IncrementalWork.of(inner);
         this.slowThresholdNanos = slowThresholdNanos;
         this.warnings = warnings;
+        this.appliedNanos = appliedNanos;
     }
 
     /** Creates the rate limit for the warnings of one node or host. */
@@ -50,7 +60,7 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
             applyFailed(index, command, e);
             throw e;
         } finally {
-            warnIfSlow("to apply entry", index, begun);
+            preparedNanos += warnIfSlow("to apply entry", index, begun);
         }
     }
 
@@ -73,7 +83,8 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
             applyFailed(index, command, e);
             throw e;
         } finally {
-            warnIfSlow("to apply entry", index, begun);
+            appliedNanos.accept(preparedNanos + warnIfSlow("to apply entry", index, begun));
+            preparedNanos = 0;
         }
     }
 
@@ -153,6 +164,7 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
     public void restore(InputStream in) throws IOException {
         try {
             inner.restore(in);
+            preparedNanos = 0;
         } catch (IOException | RuntimeException e) {
             LOG.error(
                     "{}: the state machine could not be restored from a snapshot. The snapshot stays on the disk:"
@@ -165,6 +177,8 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
 
     @Override
     public SnapshotLoader snapshotLoader() {
+        // Asked for only when a snapshot replaces the command that is being prepared.
+        preparedNanos = 0;
         return work.snapshotLoader();
     }
 
@@ -183,8 +197,12 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
         return inner.sharesArrays();
     }
 
-    /** @param index the entry that {@code what} is about; 0 for none */
-    private void warnIfSlow(String what, long index, long begun) {
+    /**
+     * Returns how many nanoseconds the call has taken.
+     *
+     * @param index the entry that {@code what} is about; 0 for none
+     */
+    private long warnIfSlow(String what, long index, long begun) {
         long nanos = System.nanoTime() - begun;
         if (nanos > slowThresholdNanos) {
             long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
@@ -193,5 +211,6 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
                     + ". Meanwhile the node handled no messages; a leader that is silent for so long is replaced";
             warnings.say("slow call", warning);
         }
+        return nanos;
     }
 }

@@ -1,8 +1,6 @@
 package dev.seaworthy.node;
 
-import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
@@ -19,7 +17,6 @@ import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageStatistics;
 import dev.seaworthy.storage.thread.SyncObserver;
-import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +35,7 @@ final class NodeDisk implements AutoCloseable {
     private final ReplicaStorage storage;
 
     /**
-     * Opens a directory made by {@link #format}, provided that it belongs to the given member.
+     * Opens a directory made by {@link RaftNode#format}, provided that it belongs to the given member.
      *
      * @param inbox takes the disk's results, for the replica's thread
      */
@@ -101,10 +98,6 @@ final class NodeDisk implements AutoCloseable {
         return verdict instanceof Verdict.Damaged damaged
                 ? "damaged: " + damaged.why() + "; a leader has to give back what is missing"
                 : verdict.word();
-    }
-
-    static void format(Path path, long clusterId, Member self, Configuration initial, LogStoreKind logStore) {
-        DataDirectory.init(path, new StoreIdentity(clusterId, self), initial, logStore);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.node.runtime.CallbackExecutor;
 import dev.seaworthy.node.runtime.Inbox;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -21,11 +23,21 @@ final class PendingRequests<T, O> {
     /**
      * Outcomes that do not come from the replica.
      *
-     * @param overloaded too many requests are waiting; this one was not accepted
-     * @param stopped the request did not reach the replica and never will
+     * @param refused the request did not reach the replica and never will: {@link Reason#OVERLOADED} if too many are
+     *     waiting, or else {@link Reason#STOPPED}
      * @param lost the request reached the replica, which ended without an outcome
      */
-    record FailureOutcomes<O>(Supplier<O> overloaded, Supplier<O> stopped, Supplier<O> lost) {}
+    record FailureOutcomes<O>(Function<Reason, O> refused, Supplier<O> lost) {
+        /** The same outcome for every failure. */
+        static <O> FailureOutcomes<O> always(Supplier<O> outcome) {
+            return new FailureOutcomes<>(reason -> outcome.get(), outcome);
+        }
+
+        /** For a request whose loss is reported like a refusal. */
+        static <O> FailureOutcomes<O> of(Function<Reason, O> refused) {
+            return new FailureOutcomes<>(refused, () -> refused.apply(Reason.STOPPED));
+        }
+    }
 
     private final class Request {
         private final CompletableFuture<O> future = new CompletableFuture<>();
@@ -63,10 +75,10 @@ final class PendingRequests<T, O> {
         Request request = new Request(size);
         synchronized (this) {
             if (closed) {
-                return CompletableFuture.completedFuture(ends.stopped().get());
+                return CompletableFuture.completedFuture(ends.refused().apply(Reason.STOPPED));
             }
             if (!backlog.enter(size)) {
-                return CompletableFuture.completedFuture(ends.overloaded().get());
+                return CompletableFuture.completedFuture(ends.refused().apply(Reason.OVERLOADED));
             }
         }
         waiting.add(request);
@@ -75,7 +87,7 @@ final class PendingRequests<T, O> {
             submit.accept(replica, outcome -> completeRequest(request, outcome));
         });
         if (!taken) {
-            completeRequest(request, ends.stopped().get());
+            completeRequest(request, ends.refused().apply(Reason.STOPPED));
             callbacks.flush();
         }
         return request.future;
@@ -108,7 +120,9 @@ final class PendingRequests<T, O> {
     void endAll() {
         close();
         for (Request request : waiting) {
-            completeRequest(request, (request.delivered ? ends.lost() : ends.stopped()).get());
+            completeRequest(
+                    request,
+                    request.delivered ? ends.lost().get() : ends.refused().apply(Reason.STOPPED));
         }
     }
 

@@ -22,20 +22,14 @@ import java.util.function.BiConsumer;
  * the group refuses as {@link Reason#NOT_LEADER}, and names a host that has one.
  */
 public final class RaftGroup {
-    private static final FailureOutcomes<ReadOutcome> READ_FAILURES = new FailureOutcomes<>(
-            () -> new ReadOutcome.Failed(Reason.OVERLOADED, 0),
-            () -> new ReadOutcome.Failed(Reason.STOPPED, 0),
-            () -> new ReadOutcome.Failed(Reason.STOPPED, 0));
+    private static final FailureOutcomes<ReadOutcome> READ_FAILURES =
+            FailureOutcomes.of(reason -> new ReadOutcome.Failed(reason, 0));
 
-    private static final FailureOutcomes<TransferOutcome> TRANSFER_FAILURES = new FailureOutcomes<>(
-            () -> new TransferOutcome.Failed(Reason.OVERLOADED, 0),
-            () -> new TransferOutcome.Failed(Reason.STOPPED, 0),
-            () -> new TransferOutcome.Failed(Reason.STOPPED, 0));
+    private static final FailureOutcomes<TransferOutcome> TRANSFER_FAILURES =
+            FailureOutcomes.of(reason -> new TransferOutcome.Failed(reason, 0));
 
     static final FailureOutcomes<ProposalOutcome> PROPOSAL_FAILURES = new FailureOutcomes<>(
-            () -> new ProposalOutcome.Refused(Reason.OVERLOADED, 0),
-            () -> new ProposalOutcome.Refused(Reason.STOPPED, 0),
-            () -> new ProposalOutcome.Unknown(Reason.STOPPED));
+            reason -> new ProposalOutcome.Refused(reason, 0), () -> new ProposalOutcome.Unknown(Reason.STOPPED));
 
     private final long id;
     private final RaftHost host;
@@ -104,8 +98,7 @@ public final class RaftGroup {
 
     /** See {@link RaftNode#takeSnapshot}. Also yields nothing if this host runs no replica of the group. */
     public CompletableFuture<OptionalLong> takeSnapshot() {
-        FailureOutcomes<OptionalLong> ends =
-                new FailureOutcomes<>(OptionalLong::empty, OptionalLong::empty, OptionalLong::empty);
+        FailureOutcomes<OptionalLong> ends = FailureOutcomes.always(OptionalLong::empty);
         return requests.submit(id, 0, ends, (it, done) -> it.requests().takeSnapshot(id, done));
     }
 

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostHealth;
@@ -110,7 +109,8 @@ public final class RaftHost implements AutoCloseable {
             applications = new LoggedApplications(
                     self.nodeId(),
                     wanted.applications.apply(this::execute),
-                    wanted.options.limits().heartbeatNanos());
+                    wanted.options.limits().heartbeatNanos(),
+                    LoggedStateMachine.newWarnings());
             HostPorts ports = new HostPorts(disk.storage(), opened.bundles(), applications, events);
             driver = new HostDriver(
                     new GroupHost(self, new SecureRandom().nextLong(), wanted.options, wanted.digests, ports), events);
@@ -213,8 +213,9 @@ public final class RaftHost implements AutoCloseable {
     private CompletableFuture<GroupOutcome> changeCatalog(
             long groupId, BiConsumer<GroupHost, Consumer<GroupOutcome>> change) {
         FailureOutcomes<GroupOutcome> ends = new FailureOutcomes<>(
-                () -> new GroupOutcome.Refused(groupId, GroupOutcome.Cause.OVERLOADED),
-                () -> new GroupOutcome.Refused(groupId, GroupOutcome.Cause.STOPPED),
+                reason -> new GroupOutcome.Refused(
+                        groupId,
+                        reason == Reason.OVERLOADED ? GroupOutcome.Cause.OVERLOADED : GroupOutcome.Cause.STOPPED),
                 GroupOutcome.Unknown::new);
         return requests.submit(GroupCatalog.GROUP_ID, 0, ends, change);
     }
@@ -226,14 +227,7 @@ public final class RaftHost implements AutoCloseable {
      */
     public CompletableFuture<ProposalOutcome> changeHosts(UnaryOperator<Configuration> change) {
         Objects.requireNonNull(change, "change");
-        FailureOutcomes<Optional<Status>> ends =
-                new FailureOutcomes<>(Optional::empty, Optional::empty, Optional::empty);
-        return requests.submit(
-                        GroupCatalog.GROUP_ID,
-                        0,
-                        ends,
-                        (it, done) -> done.accept(Optional.ofNullable(
-                                it.status(GroupCatalog.GROUP_ID).replica())))
+        return ask(it -> Optional.ofNullable(it.status(GroupCatalog.GROUP_ID).replica()))
                 .thenCompose(known -> {
                     if (known.isPresent()) {
                         return new RelativeChange(change).submit(known.get(), this::submitChange);
@@ -249,19 +243,15 @@ public final class RaftHost implements AutoCloseable {
      */
     public CompletableFuture<ProposalOutcome> removeHost(Member leaving) {
         Objects.requireNonNull(leaving, "leaving");
-        return requests.submit(
-                GroupCatalog.GROUP_ID,
-                0,
-                RaftGroup.PROPOSAL_FAILURES,
-                (it, done) -> HostRemoval.remove(it, leaving, done::accept));
+        return proposeToCatalog((it, done) -> HostRemoval.remove(it, leaving, done::accept));
     }
 
     private CompletableFuture<ProposalOutcome> submitChange(MembershipChange wanted) {
-        return requests.submit(
-                GroupCatalog.GROUP_ID,
-                0,
-                RaftGroup.PROPOSAL_FAILURES,
-                (it, done) -> it.requests().changeHosts(wanted, done::accept));
+        return proposeToCatalog((it, done) -> it.requests().changeHosts(wanted, done::accept));
+    }
+
+    private CompletableFuture<ProposalOutcome> proposeToCatalog(BiConsumer<GroupHost, Consumer<ProposalOutcome>> call) {
+        return requests.submit(GroupCatalog.GROUP_ID, 0, RaftGroup.PROPOSAL_FAILURES, call);
     }
 
     /**
@@ -291,12 +281,16 @@ public final class RaftHost implements AutoCloseable {
     }
 
     <V> CompletableFuture<V> inspect(Function<GroupHost, V> question) {
-        FailureOutcomes<Optional<V>> ends = new FailureOutcomes<>(Optional::empty, Optional::empty, Optional::empty);
-        return requests.submit(
-                        GroupCatalog.GROUP_ID, 0, ends, (it, done) -> done.accept(Optional.of(question.apply(it))))
+        return ask(it -> Optional.of(question.apply(it)))
                 .thenApply(answer -> answer.orElseThrow(() -> new IllegalStateException("host " + self.nodeId()
                         + halt().map(why -> " has halted: " + why.evidence())
                                 .orElse(runtime.isClosing() ? " has stopped" : " is overloaded"))));
+    }
+
+    /** Asks on the host's thread. The answer is also empty if the host has stopped or is overloaded. */
+    private <V> CompletableFuture<Optional<V>> ask(Function<GroupHost, Optional<V>> question) {
+        FailureOutcomes<Optional<V>> ends = FailureOutcomes.always(Optional::empty);
+        return requests.submit(GroupCatalog.GROUP_ID, 0, ends, (it, done) -> done.accept(question.apply(it)));
     }
 
     /** Why the host has halted by itself, if it has. */
@@ -324,8 +318,7 @@ public final class RaftHost implements AutoCloseable {
             long groupId, int bytes, Function<ProposalOutcome, O> failure, BiConsumer<GroupHost, Consumer<O>> request) {
         FailureOutcomes<ProposalOutcome> causes = RaftGroup.PROPOSAL_FAILURES;
         FailureOutcomes<O> ends = new FailureOutcomes<>(
-                () -> failure.apply(causes.overloaded().get()),
-                () -> failure.apply(causes.stopped().get()),
+                causes.refused().andThen(failure),
                 () -> failure.apply(causes.lost().get()));
         return requests.submit(groupId, bytes, ends, request);
     }

@@ -25,9 +25,11 @@ import dev.seaworthy.node.runtime.NodeRuntime;
 import dev.seaworthy.node.runtime.ServerDrain;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerNetwork;
+import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.LogStoreProvider;
+import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -119,7 +121,7 @@ public final class RaftNode implements AutoCloseable {
         Objects.requireNonNull(directory, "directory");
         Objects.requireNonNull(self, "self");
         Objects.requireNonNull(initial, "initial");
-        NodeDisk.format(directory, clusterId, self, initial, logStore);
+        DataDirectory.init(directory, new StoreIdentity(clusterId, self), initial, logStore);
     }
 
     /** The same with a custom store, which every start then needs as {@link RaftNodeBuilder#logStore}. */
@@ -193,7 +195,8 @@ public final class RaftNode implements AutoCloseable {
                 "node " + self.nodeId(),
                 stateMachine,
                 wanted.limits().heartbeatNanos(),
-                LoggedStateMachine.newWarnings());
+                LoggedStateMachine.newWarnings(),
+                wanted.applyObserver);
         CoreOptions core = new CoreOptions(
                 self,
                 wanted.limits(),
@@ -218,8 +221,7 @@ public final class RaftNode implements AutoCloseable {
 
     private <O> PendingRequests<Replica, O> requests(
             RaftNodeBuilder wanted, Function<Reason, O> refused, Supplier<O> lost) {
-        PendingRequests.FailureOutcomes<O> ends = new PendingRequests.FailureOutcomes<>(
-                () -> refused.apply(Reason.OVERLOADED), () -> refused.apply(Reason.STOPPED), lost);
+        PendingRequests.FailureOutcomes<O> ends = new PendingRequests.FailureOutcomes<>(refused, lost);
         return new PendingRequests<>(inbox, runtime.callbacks(), ends, wanted.requestsMax, wanted.requestBytesMax);
     }
 

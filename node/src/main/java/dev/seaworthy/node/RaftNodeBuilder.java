@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Configures and starts a {@link RaftNode}. Identity, directory and state machine are required; everything else has a
@@ -82,6 +83,7 @@ public final class RaftNodeBuilder {
     ReplicaObserver observer = ReplicaObserver.NONE;
     PeerObserver peerObserver = PeerObserver.NONE;
     SyncObserver syncs = SyncObserver.NONE;
+    LongConsumer applyObserver = nanos -> {};
     long clusterId;
     Member member;
 
@@ -380,6 +382,12 @@ public final class RaftNodeBuilder {
     /** Called for every sync of the log, on the thread that syncs, to measure it. Must not block. */
     public RaftNodeBuilder syncObserver(SyncObserver who) {
         syncs = Objects.requireNonNull(who, "who");
+        return this;
+    }
+
+    /** Gets the nanoseconds in which the state machine has applied each command. Not part of the supported API. */
+    public RaftNodeBuilder applyObserver(LongConsumer who) {
+        applyObserver = Objects.requireNonNull(who, "who");
         return this;
     }
 

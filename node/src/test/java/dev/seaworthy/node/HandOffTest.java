@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaService;
 import dev.seaworthy.engine.host.Transport;
@@ -129,7 +130,8 @@ class HandOffTest {
     private static void requestAgainstEnd(boolean answers) {
         Inbox<Replica> inbox = new Inbox<>(1, Runnable::run);
         CallbackExecutor callbacks = new CallbackExecutor(Runnable::run);
-        var ends = new PendingRequests.FailureOutcomes<>(() -> "overloaded", () -> "stopped", () -> "lost");
+        var ends = new PendingRequests.FailureOutcomes<>(
+                reason -> reason == Reason.STOPPED ? "stopped" : "overloaded", () -> "lost");
         PendingRequests<Replica, String> requests = new PendingRequests<>(inbox, callbacks, ends, 1, 1);
         AtomicReference<String> expected = new AtomicReference<>("stopped");
         AtomicReference<CompletableFuture<String>> outcome = new AtomicReference<>();

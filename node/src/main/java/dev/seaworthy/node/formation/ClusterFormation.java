@@ -62,12 +62,8 @@ public final class ClusterFormation {
      */
     public static StoreIdentity run(FormationOptions options, Formatter formatter)
             throws ClusterExistsException, IOException, InterruptedException {
-        try (FormationTransport transport = new FormationTransport(
-                        options.members().self(),
-                        options.listen(),
-                        options.tls().orElse(null),
-                        options.plaintextAnywhere(),
-                        options.port());
+        try (FormationTransport transport =
+                        options.openTransport(options.members().self());
                 FormationDirectory directory = FormationDirectory.open(options.data())) {
             return new ClusterFormation(options, directory, transport).loop(formatter);
         }

@@ -38,12 +38,7 @@ public final class ClusterJoin {
     public static Optional<JoinReply.Refused> run(
             FormationOptions options, HostPort address, ClusterFormation.Formatter formatter)
             throws IOException, InterruptedException {
-        try (FormationTransport transport = new FormationTransport(
-                        FormationTransport.UNKNOWN_NODE,
-                        options.listen(),
-                        options.tls().orElse(null),
-                        options.plaintextAnywhere(),
-                        options.port());
+        try (FormationTransport transport = options.openTransport(FormationTransport.UNKNOWN_NODE);
                 FormationDirectory directory = FormationDirectory.open(options.data())) {
             long diskId = storedDiskId(directory);
             List<HostPort> peers = options.members().peers().stream()

@@ -1,9 +1,11 @@
 package dev.seaworthy.node.formation;
 
 import dev.seaworthy.engine.formation.MemberList;
+import dev.seaworthy.node.transport.FormationTransport;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -43,5 +45,10 @@ public record FormationOptions(
         if (!routes.keySet().containsAll(members.peers())) {
             throw new IllegalArgumentException("each of the nodes " + members.peers() + " needs an address");
         }
+    }
+
+    /** Opens the peer port. Throws as the constructor of the transport does. */
+    FormationTransport openTransport(long nodeId) throws IOException {
+        return new FormationTransport(nodeId, listen, tls.orElse(null), plaintextAnywhere, port);
     }
 }

@@ -6,9 +6,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -84,8 +84,8 @@ public final class MainLoop<T> {
     private final EventExecutor thread;
     private final Runnable thawed;
     private final Thread ending;
-    private final CountDownLatch begins = new CountDownLatch(1);
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Semaphore begins = new Semaphore(0);
+    private final Semaphore ended = new Semaphore(0);
 
     private volatile boolean stopping;
     /** What ended the loop; null if nothing was thrown. */
@@ -126,7 +126,7 @@ public final class MainLoop<T> {
             inbox.onArrival(this::wake);
         } catch (RuntimeException | Error e) {
             neverStarted = true;
-            begins.countDown();
+            begins.release();
             throw e;
         }
     }
@@ -138,7 +138,7 @@ public final class MainLoop<T> {
 
     /** Waits until the loop is over, and does everything that is left to do. */
     private void end(Runnable atEnd) {
-        await(begins);
+        begins.acquireUninterruptibly();
         if (neverStarted) {
             return;
         }
@@ -155,7 +155,7 @@ public final class MainLoop<T> {
                 }
             }
         } finally {
-            ended.countDown();
+            ended.release();
         }
     }
 
@@ -170,20 +170,6 @@ public final class MainLoop<T> {
         }
     }
 
-    private static void await(CountDownLatch latch) {
-        boolean interrupted = false;
-        while (latch.getCount() > 0) {
-            try {
-                latch.await();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** Ends the loop between two rounds; does not wait. */
     public void stop() {
         stopping = true;
@@ -192,7 +178,9 @@ public final class MainLoop<T> {
 
     /** Waits until the loop and its last action have ended, even if the calling thread is interrupted. */
     public void join() {
-        await(ended);
+        ended.acquireUninterruptibly();
+        // For the next thread that waits.
+        ended.release();
     }
 
     boolean isCurrentThread() {
@@ -272,7 +260,7 @@ public final class MainLoop<T> {
             thrown = e;
         }
         if (over) {
-            begins.countDown();
+            begins.release();
         }
     }
 

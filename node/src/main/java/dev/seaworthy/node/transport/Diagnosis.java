@@ -71,6 +71,11 @@ public final class Diagnosis {
         return SYSTEM_CALL.matcher(words).replaceFirst("");
     }
 
+    /** The innermost cause of a failure, which concerns the network; the outer ones concern libraries. */
+    public static Throwable rootCause(Throwable failure) {
+        return failure.getCause() == null ? failure : rootCause(failure.getCause());
+    }
+
     /** Whether a stream begins with the type and version of a TLS record. Requires at least 2 readable bytes. */
     public static boolean isTls(ByteBuf in) {
         int kind = in.getUnsignedByte(in.readerIndex());
@@ -126,12 +131,8 @@ public final class Diagnosis {
      * @param thrown the failure, with all its causes
      */
     public static Optional<String> ofCallersCertificates(Throwable thrown) {
-        Throwable innermost = thrown;
-        while (innermost.getCause() != null) {
-            innermost = innermost.getCause();
-        }
         return ofCertificates(
-                innermost,
+                rootCause(thrown),
                 "this node's certificate",
                 ", to be valid now, and to have the host name or address that it calls among its alternative names");
     }
@@ -181,10 +182,7 @@ public final class Diagnosis {
      */
     public static IOException cannotListen(HostPort at, String purpose, Throwable cause) {
         String message = wordsOf(cause);
-        Throwable innermost = cause;
-        while (innermost.getCause() != null) {
-            innermost = innermost.getCause();
-        }
+        Throwable innermost = rootCause(cause);
         String plain = String.valueOf(innermost.getMessage()).toLowerCase(Locale.ROOT);
         String advice;
         if (innermost instanceof UnknownHostException) {

@@ -3,9 +3,7 @@ package dev.seaworthy.node.transport;
 import dev.seaworthy.engine.formation.Formation;
 import dev.seaworthy.engine.formation.PeerReply;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
@@ -55,12 +53,6 @@ public final class FormationTransport implements AutoCloseable {
      * @throws IOException if it cannot listen there, or the certificates are unreadable or belong to another node
      * @throws IllegalArgumentException if plaintext would leave the loopback interface without permission
      */
-    public FormationTransport(long nodeId, HostPort listen, TlsFiles files, boolean plaintextAnywhere)
-            throws IOException {
-        this(nodeId, listen, files, plaintextAnywhere, PeerPortOptions.DEFAULT);
-    }
-
-    /** The same with further settings of the port. */
     public FormationTransport(
             long nodeId, HostPort listen, TlsFiles files, boolean plaintextAnywhere, PeerPortOptions port)
             throws IOException {
@@ -74,13 +66,8 @@ public final class FormationTransport implements AutoCloseable {
         lookups = LookupThreads.create(nodeId, LOOKUPS_MAX);
         loop = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-formation-" + nodeId));
         queries = new QueryClient(tls, plaintextAnywhere, loop, lookups);
-        ServerBootstrap server = new ServerBootstrap()
-                .group(loop)
-                .channelFactory(Sockets::server)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childHandler(QueryClient.initializer(this::accept));
         try {
-            Sockets.bind(server, where);
+            Sockets.bind(Sockets.bootstrap(loop, this::accept), where);
         } catch (IOException e) {
             close();
             throw e;
@@ -114,6 +101,7 @@ public final class FormationTransport implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel) {
+        QueryClient.closeAfterRound(channel);
         callers.add(channel);
         channel.closeFuture().addListener(closed -> callers.remove(channel));
         if (callers.size() > TransportOptions.DEFAULT.strangersMax()) {

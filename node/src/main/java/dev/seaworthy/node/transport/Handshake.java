@@ -79,14 +79,10 @@ final class Handshake {
             boolean leads,
             long founders,
             InetAddress listenIp) {
-        /** A hello without an IP address, as up to release 0.3.0. */
-        Hello(int version, Identity from, Member to, HostPort address, boolean leads, long founders) {
-            this(version, from, to, address, leads, founders, null);
-        }
 
         /** A hello of a node that does not know its founders. */
         Hello(int version, Identity from, Member to, HostPort address) {
-            this(version, from, to, address, false, InitialMembersDigest.UNKNOWN);
+            this(version, from, to, address, false, InitialMembersDigest.UNKNOWN, null);
         }
 
         ByteBuf encode() {

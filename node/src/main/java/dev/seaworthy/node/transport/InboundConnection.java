@@ -49,10 +49,7 @@ final class InboundConnection extends ByteToMessageDecoder {
     private SocketAddress remote;
     private Member peer;
 
-    private HostPort address;
-    private InetAddress ip;
-    private long founders;
-    private int capabilities;
+    private Hello accepted;
     private boolean ended;
     private boolean joining;
     private boolean paused;
@@ -92,24 +89,34 @@ final class InboundConnection extends ByteToMessageDecoder {
         return takenOver;
     }
 
-    /** The address on which the peer says it listens, or null. */
+    /**
+     * The address on which the peer says it listens, or null. A peer that listens at all addresses of its machine is
+     * reached at the one from which it has called.
+     */
     HostPort address() {
-        return address;
+        HostPort advertised = accepted.address();
+        InetAddress literal =
+                advertised == null ? null : NetUtil.createInetAddressFromIpAddressString(advertised.host());
+        return literal != null && literal.isAnyLocalAddress() && remote instanceof InetSocketAddress peerName
+                ? new HostPort(peerName.getAddress().getHostAddress(), advertised.port())
+                : advertised;
     }
 
     /** The IP address at which the peer says it listens, or else from which it has connected, or null. */
     InetAddress ip() {
-        return ip;
+        return accepted.listenIp() == null && remote instanceof InetSocketAddress source
+                ? source.getAddress()
+                : accepted.listenIp();
     }
 
     /** The digest of the founders of the peer's cluster, or {@link InitialMembersDigest#UNKNOWN}. */
     long founders() {
-        return founders;
+        return accepted.founders();
     }
 
     /** The capabilities that the peer has announced. */
     int capabilities() {
-        return capabilities;
+        return accepted.from().capabilities();
     }
 
     @Override
@@ -210,12 +217,7 @@ final class InboundConnection extends ByteToMessageDecoder {
             return;
         }
         peer = hello.from().member();
-        address = reachable(hello.address());
-        ip = hello.listenIp() == null && remote instanceof InetSocketAddress source
-                ? source.getAddress()
-                : hello.listenIp();
-        founders = hello.founders();
-        capabilities = hello.from().capabilities();
+        accepted = hello;
         timer.cancel(false);
         long every = transportContext.options().idleTimeout().toNanos();
         timer = context.executor().scheduleAtFixedRate(this::closeIfSilent, every, every, TimeUnit.NANOSECONDS);
@@ -223,15 +225,6 @@ final class InboundConnection extends ByteToMessageDecoder {
         transportContext.counters().accepted.increment();
         LOG.info("{}: {} connected from {}", transportContext.name(), TransportContext.name(peer), remote);
         inbounds.onHandshakeDone(this);
-    }
-
-    /** A peer that listens at all addresses of its machine is reached at the one from which it has called. */
-    private HostPort reachable(HostPort advertised) {
-        InetAddress literal =
-                advertised == null ? null : NetUtil.createInetAddressFromIpAddressString(advertised.host());
-        return literal != null && literal.isAnyLocalAddress() && remote instanceof InetSocketAddress peerName
-                ? new HostPort(peerName.getAddress().getHostAddress(), advertised.port())
-                : advertised;
     }
 
     private HelloReply validateHello(Hello hello) {
@@ -293,7 +286,7 @@ final class InboundConnection extends ByteToMessageDecoder {
             rejectPeer("a frame with another sender's identity");
         } else if (!head.to().equals(transportContext.self().member())) {
             rejectPeer("a frame for another recipient");
-        } else if (!transportContext.isCompatible(capabilities)) {
+        } else if (!transportContext.isCompatible(capabilities())) {
             disconnect(HelloReply.OLDER_RELEASE.description());
         } else {
             transportContext.counters().framesReceived.increment();

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.link.SendQueue;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -146,22 +145,9 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 new TransportCounters(),
                 new Complaints(System::nanoTime, LOG::warn));
         inbounds = new InboundConnections(transportContext, this::onAddressAdvertised);
-        ServerBootstrap server = new ServerBootstrap()
-                .group(loop)
-                .channelFactory(Sockets::server)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel made) {
-                        if (transportContext.security() != null) {
-                            made.pipeline().addLast(transportContext.security().server(made.alloc()));
-                        }
-                        made.pipeline().addLast(new InboundConnection(transportContext, inbounds, sink, joins));
-                    }
-                });
+        ServerBootstrap server = Sockets.bootstrap(loop, made -> accept(made, sink));
         try {
-            servers = Sockets.bind(server, where);
+            servers = Sockets.bind(server.childOption(ChannelOption.TCP_NODELAY, true), where);
         } catch (IOException e) {
             end();
             throw e;
@@ -181,6 +167,13 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 transportContext.name(),
                 listening,
                 tls == null ? "plaintext" : tls.isOptional() ? "TLS or plaintext" : "TLS");
+    }
+
+    private void accept(SocketChannel made, FrameSink sink) {
+        if (transportContext.security() != null) {
+            made.pipeline().addLast(transportContext.security().server(made.alloc()));
+        }
+        made.pipeline().addLast(new InboundConnection(transportContext, inbounds, sink, joins));
     }
 
     /** Passes the requests to join to this handler, on connections that are accepted from now on. */

@@ -10,7 +10,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.WriteBufferWaterMark;
@@ -78,15 +77,12 @@ final class OutboundConnection extends ByteToMessageDecoder {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
-                .handler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel same) {
-                        if (encrypted) {
-                            same.pipeline().addLast(transportContext.security().client(same.alloc(), certified));
-                        }
-                        same.pipeline().addLast(OutboundConnection.this);
+                .handler(Sockets.initializer(same -> {
+                    if (encrypted) {
+                        same.pipeline().addLast(transportContext.security().client(same.alloc(), certified));
                     }
-                })
+                    same.pipeline().addLast(this);
+                }))
                 .connect(to);
     }
 

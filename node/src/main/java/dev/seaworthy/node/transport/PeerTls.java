@@ -26,22 +26,10 @@ import org.slf4j.LoggerFactory;
  * TLS 1.3 between members, with certificates of the same authorities on both sides. When the files change, new
  * connections use the new certificates; see {@link ReloadedTls}. Thread-safe.
  */
-final class PeerTls {
+record PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshakes, boolean optional) {
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
 
     private record Contexts(SslContext client, SslContext server) {}
-
-    private final TlsFiles files;
-    private final ReloadedTls<Contexts> contexts;
-    private final Executor handshakes;
-    private final boolean optional;
-
-    private PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshakes, boolean optional) {
-        this.optional = optional;
-        this.files = files;
-        this.contexts = contexts;
-        this.handshakes = handshakes;
-    }
 
     /**
      * Loads the certificates.

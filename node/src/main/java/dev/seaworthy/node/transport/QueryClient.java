@@ -2,7 +2,6 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.formation.Formation;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import java.net.InetAddress;
@@ -13,7 +12,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 
 /**
  * Sends queries to the peer ports of other nodes, one per connection. Thread-safe.
@@ -71,7 +69,8 @@ record QueryClient(PeerTls tls, boolean plaintextAnywhere, EventLoopGroup loop, 
             new Bootstrap()
                     .group(loop)
                     .channelFactory(Sockets::connecting)
-                    .handler(initializer(channel -> {
+                    .handler(Sockets.initializer(channel -> {
+                        closeAfterRound(channel);
                         if (encryption != null) {
                             channel.pipeline().addLast(encryption.client(channel.alloc(), address));
                         }
@@ -87,15 +86,9 @@ record QueryClient(PeerTls tls, boolean plaintextAnywhere, EventLoopGroup loop, 
         return reply;
     }
 
-    /** Sets up a connection, which lasts no longer than a round. */
-    static ChannelInitializer<SocketChannel> initializer(Consumer<SocketChannel> setUp) {
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(SocketChannel channel) {
-                Runnable close = channel::close;
-                channel.eventLoop().schedule(close, Formation.ROUND_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
-                setUp.accept(channel);
-            }
-        };
+    /** A connection lasts no longer than a round. */
+    static void closeAfterRound(SocketChannel channel) {
+        Runnable close = channel::close;
+        channel.eventLoop().schedule(close, Formation.ROUND_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
 }

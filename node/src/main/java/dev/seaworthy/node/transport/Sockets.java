@@ -4,6 +4,8 @@ import dev.seaworthy.storage.platform.OperatingSystem;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
@@ -27,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -97,6 +100,25 @@ public final class Sockets {
         ServerChannel made = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         made.pipeline().addFirst(new AcceptPause());
         return made;
+    }
+
+    /** Prepares a listening channel, which sets up each connection that it accepts. */
+    public static ServerBootstrap bootstrap(EventLoopGroup threads, Consumer<SocketChannel> setUp) {
+        return new ServerBootstrap()
+                .group(threads)
+                .channelFactory(Sockets::server)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childHandler(initializer(setUp));
+    }
+
+    /** The handler that sets up a connection once it is registered. */
+    static ChannelInitializer<SocketChannel> initializer(Consumer<SocketChannel> setUp) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(SocketChannel channel) {
+                setUp.accept(channel);
+            }
+        };
     }
 
     /** Of the addresses at which a node listens, the one at which other machines most likely reach it at this port. */

@@ -72,6 +72,6 @@ class HandshakeTest {
 
     private static Hello founded(String host, long founders) {
         Hello plain = hello(host);
-        return new Hello(plain.version(), plain.from(), plain.to(), plain.address(), true, founders);
+        return new Hello(plain.version(), plain.from(), plain.to(), plain.address(), true, founders, null);
     }
 }
