@@ -93,25 +93,16 @@ public final class ClientLoop {
 
     /** Creates a loop for these members, the nearest one first. The caller closes their channels. */
     public ClientLoop(List<MemberChannel> members) {
-        this(members, new StateMachineProtocol(), ATTEMPT_NANOS, newThread(), true);
+        this(members, new StateMachineProtocol(), ATTEMPT_NANOS, null);
     }
 
-    /** Creates a loop on a {@linkplain #newThread thread} that the caller ends. */
+    /** @param shared a {@linkplain #newThread thread} that the caller ends; null for one of this loop's own */
     ClientLoop(
-            List<MemberChannel> members, MemberProtocol protocol, long attemptNanos, ScheduledExecutorService thread) {
-        this(members, protocol, attemptNanos, thread, false);
-    }
-
-    private ClientLoop(
-            List<MemberChannel> members,
-            MemberProtocol protocol,
-            long attemptNanos,
-            ScheduledExecutorService thread,
-            boolean ownsThread) {
+            List<MemberChannel> members, MemberProtocol protocol, long attemptNanos, ScheduledExecutorService shared) {
         this.members = List.copyOf(members);
         this.protocol = protocol;
-        this.thread = thread;
-        this.ownsThread = ownsThread;
+        ownsThread = shared == null;
+        thread = ownsThread ? newThread() : shared;
         core = new ClientCore(members.size(), attemptNanos);
     }
 
@@ -201,8 +192,8 @@ public final class ClientLoop {
             listenerOf(send).ifPresent(listener -> listener.onAttempt(send.member()));
             attempt.start();
         } else {
-            CompletableFuture<Void> unused =
-                    protocol.send(member, send).thenAccept(response -> post(() -> onResponse(send, response)));
+            CompletableFuture<Void> unused = member.attempt(send, protocol.sessionRpcOf(send.call()), protocol)
+                    .thenAccept(response -> post(() -> onResponse(send, response)));
         }
     }
 

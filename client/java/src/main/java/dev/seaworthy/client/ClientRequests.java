@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Begins the requests of a public client, and completes their futures on its pool for callbacks. Thread-safe. */
-final class ClientRequests {
+record ClientRequests(
+        Admission admission, Executor callbacks, Function<RequestOutcome.Failure, Exception> toException) {
     /** How much pending requests may occupy. */
     static final int PENDING_BYTES_MAX = 64 << 20;
 
@@ -31,16 +32,6 @@ final class ClientRequests {
 
         /** The request has ended. */
         void release(int bytes);
-    }
-
-    private final Admission admission;
-    private final Executor callbacks;
-    private final Function<RequestOutcome.Failure, Exception> toException;
-
-    ClientRequests(Admission admission, Executor callbacks, Function<RequestOutcome.Failure, Exception> toException) {
-        this.admission = admission;
-        this.callbacks = callbacks;
-        this.toException = toException;
     }
 
     CompletableFuture<byte[]> execute(byte[] command, int version, Duration timeout) {

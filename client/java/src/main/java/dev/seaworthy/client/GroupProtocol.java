@@ -9,7 +9,6 @@ import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
-import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
@@ -17,7 +16,6 @@ import dev.seaworthy.retry.StoreCall;
 import io.grpc.Status;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 
 /** The service {@code Groups}, for one group. */
 record GroupProtocol(long groupId) implements MemberProtocol {
@@ -25,49 +23,29 @@ record GroupProtocol(long groupId) implements MemberProtocol {
     private static final Set<Status.Code> FINAL = Set.of(Status.Code.NOT_FOUND, Status.Code.FAILED_PRECONDITION);
 
     @Override
-    public CompletableFuture<Response> send(MemberChannel member, Send attempt) {
-        MemberCall call = attempt.call();
-        BiFunction<Throwable, Boolean, Response> failed =
-                (failure, notExecuted) -> onFailure(member, call, failure, notExecuted);
+    public SessionRpc<?, ?> sessionRpcOf(MemberCall call) {
         if (call instanceof MemberCall.Execute execute) {
             GroupExecuteRequest request = GroupExecuteRequest.newBuilder()
                     .setGroup(groupId)
                     .setRequest(SessionMessages.encode(execute))
                     .setVersion(execute.version())
                     .build();
-            return member.attempt(
-                    attempt,
-                    GroupsGrpc.getExecuteMethod(),
-                    request,
-                    response -> SessionMessages.decode(member, response),
-                    failed);
+            return new SessionRpc<>(GroupsGrpc.getExecuteMethod(), request, SessionMessages::executed);
         }
         if (call instanceof MemberCall.Query query) {
             GroupQueryRequest request = GroupQueryRequest.newBuilder()
                     .setGroup(groupId)
                     .setRequest(SessionMessages.encode(query))
                     .build();
-            return member.attempt(
-                    attempt, GroupsGrpc.getQueryMethod(), request, response -> decode(member, response), failed);
+            return new SessionRpc<>(GroupsGrpc.getQueryMethod(), request, GroupProtocol::decode);
         }
-        return member.attempt(
-                attempt,
-                GroupsGrpc.getOpenMethod(),
-                GroupRequest.newBuilder().setGroup(groupId).build(),
-                response -> SessionMessages.decode(member, response),
-                failed);
+        GroupRequest request = GroupRequest.newBuilder().setGroup(groupId).build();
+        return new SessionRpc<>(GroupsGrpc.getOpenMethod(), request, SessionMessages::opened);
     }
 
     private static Response decode(MemberChannel member, GroupQueryResponse response) {
         member.setNodeId(response.getNode());
         return new Response(new MemberReply.Answered(response.getResult().toByteArray()), response.getLeader());
-    }
-
-    private static Response onFailure(MemberChannel member, MemberCall call, Throwable failure, boolean notExecuted) {
-        GroupTrailers.identify(member, failure);
-        return new Response(
-                replyTo(call, member.address(), Status.fromThrowable(failure), notExecuted),
-                GroupTrailers.nodeId(failure, GroupTrailers.LEADER));
     }
 
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
@@ -95,7 +73,7 @@ record GroupProtocol(long groupId) implements MemberProtocol {
         if (call instanceof StoreCall.AwaitEvents && status.getCode() == Status.Code.UNIMPLEMENTED) {
             return new MemberReply.Refused(address + " runs a release without events of groups: upgrade it");
         }
-        return call instanceof StoreCall.AwaitEvents && FINAL.contains(status.getCode())
+        return call instanceof StoreCall.AwaitEvents || !(call instanceof StoreCall)
                 ? replyTo(call, address, status, notExecuted)
                 : StatusTable.replyTo(call, address, status, notExecuted);
     }

@@ -1,12 +1,16 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.client.MemberProtocol.Response;
+import dev.seaworthy.client.MemberProtocol.SessionRpc;
 import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.util.ArrayList;
@@ -14,8 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -30,8 +32,9 @@ public final class MemberChannel {
     private static final long IDENTIFY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long CLOSE_SECONDS = 1;
+    /** The shortest time that gRPC allows; etcd accepts pings every 5 s, members every second. */
     private static final int PING_SECONDS = 10;
-    /** A range can be as large as the store. */
+    /** The largest response, as in etcd's own client. A range can be as large as the store. */
     private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
 
     private final String address;
@@ -68,14 +71,20 @@ public final class MemberChannel {
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
         GrpcProviders.registerMissing();
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.substring(0, colon), port, security)
-                .directExecutor()
-                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
-                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
-                .disableRetry();
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.substring(0, colon), port, security);
+        configure(builder.directExecutor());
         login.ifPresent(builder::intercept);
         return new MemberChannel(address, builder.build());
+    }
+
+    /** Sets what every channel to a member's port for clients needs. */
+    public static void configure(ManagedChannelBuilder<?> builder) {
+        builder.maxInboundMessageSize(RESPONSE_BYTES_MAX)
+                // Otherwise a connection that has gone silent would be noticed after a quarter of an hour or more.
+                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
+                // gRPC must not silently repeat a call that may have been executed.
+                .disableRetry();
     }
 
     String address() {
@@ -104,25 +113,20 @@ public final class MemberChannel {
         }
     }
 
-    /**
-     * Makes one attempt at a call. The future never fails.
-     *
-     * @param readFailure also gets whether the call was certainly not executed
-     */
-    <Q, R> CompletableFuture<MemberProtocol.Response> attempt(
-            Send send,
-            MethodDescriptor<Q, R> method,
-            Q request,
-            Function<R, MemberProtocol.Response> read,
-            BiFunction<Throwable, Boolean, MemberProtocol.Response> readFailure) {
+    /** Makes one attempt at a call. The future never fails. */
+    <Q, R> CompletableFuture<Response> attempt(Send send, SessionRpc<Q, R> rpc, MemberProtocol protocol) {
         ExecutionTracker certainty = new ExecutionTracker();
-        return unary(method, request, certainty.withTracer(optionsOf(send)))
-                .handle((response, failure) -> failure == null
-                        ? read.apply(response)
-                        : readFailure.apply(
-                                failure,
-                                failure instanceof StatusRuntimeException received
-                                        && certainty.isNotExecuted(received)));
+        CompletableFuture<R> answer = unary(rpc.method(), rpc.request(), certainty.withTracer(optionsOf(send)));
+        return answer.handle((response, failure) -> {
+            if (failure == null) {
+                return rpc.decode().apply(this, response);
+            }
+            boolean notExecuted = failure instanceof StatusRuntimeException status && certainty.isNotExecuted(status);
+            GroupTrailers.identify(this, failure);
+            return new Response(
+                    protocol.replyToFailed(send.call(), address, Status.fromThrowable(failure), notExecuted),
+                    GroupTrailers.nodeId(failure, GroupTrailers.LEADER));
+        });
     }
 
     /** Makes a call whose outcome does not matter, with a short timeout. The future never fails. */
@@ -136,9 +140,10 @@ public final class MemberChannel {
 
     /** A query may take as long as its caller waits. Pings detect a connection that is dead. */
     private static CallOptions optionsOf(Send attempt) {
-        if (!(attempt.call() instanceof MemberCall.Query)) {
-            return withDeadline(CALL_SECONDS);
-        }
+        return attempt.call() instanceof MemberCall.Query ? withTimeoutOf(attempt) : withDeadline(CALL_SECONDS);
+    }
+
+    static CallOptions withTimeoutOf(Send attempt) {
         return attempt.timeoutNanos() == Send.NO_TIMEOUT
                 ? CallOptions.DEFAULT
                 : CallOptions.DEFAULT.withDeadlineAfter(attempt.timeoutNanos(), TimeUnit.NANOSECONDS);

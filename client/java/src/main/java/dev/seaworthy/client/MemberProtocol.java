@@ -1,12 +1,13 @@
 package dev.seaworthy.client;
 
-import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /** The gRPC service that carries the commands and queries of a {@link ClientLoop}. No future fails. */
 interface MemberProtocol {
@@ -17,15 +18,18 @@ interface MemberProtocol {
      */
     record Response(MemberReply reply, long leaderId) {}
 
-    /** Sends a call that is not a call of the store. */
-    CompletableFuture<Response> send(MemberChannel member, Send attempt);
+    /** A gRPC call with one response, and how to read that. */
+    record SessionRpc<Q, R>(MethodDescriptor<Q, R> method, Q request, BiFunction<MemberChannel, R, Response> decode) {}
+
+    /** The gRPC call for a call that is not a call of the store. */
+    SessionRpc<?, ?> sessionRpcOf(MemberCall call);
 
     /** The gRPC call for any other call. */
     default Rpc<?, ?> rpcOf(StoreCall call) {
         return Rpc.of(call);
     }
 
-    /** What the core learns if that has failed. */
+    /** What the core learns if a call of either kind has failed. */
     default MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
         return StatusTable.replyTo(call, address, status, notExecuted);
     }

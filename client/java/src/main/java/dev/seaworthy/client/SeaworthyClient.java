@@ -1,6 +1,7 @@
 package dev.seaworthy.client;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.seaworthy.client.store.Delete;
 import dev.seaworthy.client.store.Get;
 import dev.seaworthy.client.store.KeyRange;
@@ -15,12 +16,14 @@ import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.etcd.election.LeaderKey;
 import dev.seaworthy.retry.ClientEffect;
 import dev.seaworthy.retry.RetryPolicy;
+import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -66,13 +69,7 @@ public final class SeaworthyClient implements AutoCloseable {
 
     /** Sets the value of a key. */
     public CompletableFuture<Put.Result> put(Put put) {
-        return runtime.requests()
-                .call(
-                        KVGrpc.getPutMethod(),
-                        StoreMessages.encode(put),
-                        RetryPolicy.WRITE,
-                        timeout,
-                        StoreMessages::decode);
+        return call(KVGrpc.getPutMethod(), StoreMessages.encode(put), RetryPolicy.WRITE, StoreMessages::decode);
     }
 
     /** Sets the value of a key, both in UTF-8. */
@@ -83,39 +80,34 @@ public final class SeaworthyClient implements AutoCloseable {
     /** Reads keys. */
     public CompletableFuture<Get.Result> get(Get get) {
         RetryPolicy policy = get.serializable() ? RetryPolicy.STALE_READ : RetryPolicy.READ;
-        return runtime.requests()
-                .call(KVGrpc.getRangeMethod(), StoreMessages.encode(get), policy, timeout, StoreMessages::decode);
+        return call(KVGrpc.getRangeMethod(), StoreMessages.encode(get), policy, StoreMessages::decode);
     }
 
     /** Reads one key, given in UTF-8, linearizably. The result is empty if the key does not exist. */
     public CompletableFuture<Optional<KeyValue>> get(String key) {
         RangeRequest request = StoreMessages.encode(Get.of(KeyRange.key(key)));
-        return runtime.requests()
-                .call(
-                        KVGrpc.getRangeMethod(),
-                        request,
-                        RetryPolicy.READ,
-                        timeout,
-                        found ->
-                                StoreMessages.decode(found).keyValues().stream().findFirst());
+        return call(
+                KVGrpc.getRangeMethod(),
+                request,
+                RetryPolicy.READ,
+                found -> StoreMessages.decode(found).keyValues().stream().findFirst());
     }
 
     /** Deletes keys. */
     public CompletableFuture<Delete.Result> delete(Delete delete) {
-        return runtime.requests()
-                .call(
-                        KVGrpc.getDeleteRangeMethod(),
-                        StoreMessages.encode(delete),
-                        RetryPolicy.WRITE,
-                        timeout,
-                        StoreMessages::decode);
+        return call(
+                KVGrpc.getDeleteRangeMethod(), StoreMessages.encode(delete), RetryPolicy.WRITE, StoreMessages::decode);
     }
 
     /** Executes a transaction. A condition that does not hold is a result, not a failure. */
     public CompletableFuture<Transaction.Result> transact(Transaction transaction) {
         RetryPolicy policy = transaction.isReadOnly() ? RetryPolicy.READ : RetryPolicy.WRITE;
-        return runtime.requests()
-                .call(KVGrpc.getTxnMethod(), StoreMessages.encode(transaction), policy, timeout, StoreMessages::decode);
+        return call(KVGrpc.getTxnMethod(), StoreMessages.encode(transaction), policy, StoreMessages::decode);
+    }
+
+    private <Q extends Message, R, T> CompletableFuture<T> call(
+            MethodDescriptor<Q, R> method, Q request, RetryPolicy policy, Function<R, T> decode) {
+        return runtime.requests().call(method, request, policy, timeout, decode);
     }
 
     /**

@@ -38,13 +38,13 @@ final class SessionMessages {
                 .build();
     }
 
-    static MemberProtocol.Response decode(MemberChannel member, OpenResponse response) {
+    static MemberProtocol.Response opened(MemberChannel member, OpenResponse response) {
         member.setNodeId(response.getHeader().getMemberId());
         SessionId session = new SessionId(response.getHeader().getClusterId(), response.getSession());
         return new MemberProtocol.Response(new MemberReply.Opened(session), response.getLeader());
     }
 
-    static MemberProtocol.Response decode(MemberChannel member, ExecuteResponse response) {
+    static MemberProtocol.Response executed(MemberChannel member, ExecuteResponse response) {
         member.setNodeId(response.getHeader().getMemberId());
         MemberReply reply = MemberReply.ofCommand(
                 member.address(),

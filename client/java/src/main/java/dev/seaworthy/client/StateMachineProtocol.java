@@ -2,57 +2,39 @@ package dev.seaworthy.client;
 
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MemberListRequest;
-import dev.seaworthy.etcd.machine.ExecuteResponse;
+import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.ExecuteVersionedRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
-import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
-import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /** The service {@code StateMachine}, of a cluster with one group. */
 final class StateMachineProtocol implements MemberProtocol {
     @Override
-    public CompletableFuture<Response> send(MemberChannel member, Send attempt) {
-        MemberCall call = attempt.call();
-        BiFunction<Throwable, Boolean, Response> failed = (failure, notExecuted) -> new Response(
-                StatusTable.replyTo(call, member.address(), Status.fromThrowable(failure), notExecuted), 0);
+    public SessionRpc<?, ?> sessionRpcOf(MemberCall call) {
         if (call instanceof MemberCall.Execute execute) {
-            Function<ExecuteResponse, Response> executed = response -> SessionMessages.decode(member, response);
+            ExecuteRequest request = SessionMessages.encode(execute);
             if (execute.version() == 1) {
-                return member.attempt(
-                        attempt,
-                        StateMachineGrpc.getExecuteMethod(),
-                        SessionMessages.encode(execute),
-                        executed,
-                        failed);
+                return new SessionRpc<>(StateMachineGrpc.getExecuteMethod(), request, SessionMessages::executed);
             }
             ExecuteVersionedRequest versioned = ExecuteVersionedRequest.newBuilder()
-                    .setRequest(SessionMessages.encode(execute))
+                    .setRequest(request)
                     .setVersion(execute.version())
                     .build();
-            return member.attempt(attempt, StateMachineGrpc.getExecuteVersionedMethod(), versioned, executed, failed);
+            return new SessionRpc<>(StateMachineGrpc.getExecuteVersionedMethod(), versioned, SessionMessages::executed);
         }
         if (call instanceof MemberCall.Query query) {
-            return member.attempt(
-                    attempt,
+            return new SessionRpc<>(
                     StateMachineGrpc.getQueryMethod(),
                     SessionMessages.encode(query),
-                    response -> new Response(
-                            new MemberReply.Answered(response.getResult().toByteArray()), 0),
-                    failed);
+                    (member, response) -> new Response(
+                            new MemberReply.Answered(response.getResult().toByteArray()), 0));
         }
-        return member.attempt(
-                attempt,
-                StateMachineGrpc.getOpenMethod(),
-                OpenRequest.getDefaultInstance(),
-                response -> SessionMessages.decode(member, response),
-                failed);
+        return new SessionRpc<>(
+                StateMachineGrpc.getOpenMethod(), OpenRequest.getDefaultInstance(), SessionMessages::opened);
     }
 
     @Override

@@ -32,10 +32,7 @@ public final class StoreAttempt {
         this.send = send;
         this.member = member;
         this.loop = loop;
-        options = executionTracker.withTracer(
-                send.timeoutNanos() == ClientEffect.Send.NO_TIMEOUT
-                        ? CallOptions.DEFAULT
-                        : CallOptions.DEFAULT.withDeadlineAfter(send.timeoutNanos(), TimeUnit.NANOSECONDS));
+        options = executionTracker.withTracer(MemberChannel.withTimeoutOf(send));
     }
 
     /** Called on the loop's thread. */

@@ -1,5 +1,7 @@
 package dev.seaworthy.service;
 
+import static dev.seaworthy.service.BuilderChecks.require;
+
 import dev.seaworthy.service.protocol.Passwords;
 import java.time.Duration;
 import java.util.Objects;
@@ -51,13 +53,10 @@ public record ApiOptions(
     public ApiOptions {
         requireInRange("watch-progress-notify-interval", watchProgressNotifyInterval, Duration.ofMillis(100));
         requireInRange("auth-token-ttl", authTokenTtl, Duration.ofSeconds(1));
-        requireInRange("max-request-bytes", maxRequestBytes, REQUEST_BYTES_CEILING);
-        requireInRange("max-txn-ops", maxTxnOps, TXN_OPS_CEILING);
+        requireInRange("max-request-bytes", maxRequestBytes, 1, REQUEST_BYTES_CEILING);
+        requireInRange("max-txn-ops", maxTxnOps, 1, TXN_OPS_CEILING);
         Objects.requireNonNull(autoCompaction, "autoCompaction");
-        if (bcryptCost < Passwords.COST_MIN || bcryptCost > Passwords.COST_MAX) {
-            throw new IllegalArgumentException("bcrypt-cost must be from " + Passwords.COST_MIN + " to "
-                    + Passwords.COST_MAX + ", not " + bcryptCost);
-        }
+        requireInRange("bcrypt-cost", bcryptCost, Passwords.COST_MIN, Passwords.COST_MAX);
     }
 
     /** With the default cost of password hashes, 10. */
@@ -70,19 +69,13 @@ public record ApiOptions(
         this(watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, maxTxnOps, autoCompaction, Passwords.COST_MIN);
     }
 
-    private static void requireInRange(String option, int value, int max) {
-        if (value < 1 || value > max) {
-            throw new IllegalArgumentException(option + " must be from 1 to " + max + ", not " + value);
-        }
+    private static void requireInRange(String option, int value, int min, int max) {
+        require(value >= min && value <= max, option + " must be from " + min + " to " + max + ", not " + value);
     }
 
     private static void requireInRange(String option, Duration value, Duration min) {
-        if (value.compareTo(min) < 0) {
-            throw new IllegalArgumentException(option + " must be at least " + min.toMillis() + " ms");
-        }
-        if (value.compareTo(DURATION_MAX) > 0) {
-            throw new IllegalArgumentException(option + " must be at most " + DURATION_MAX.toDays() + " days");
-        }
+        require(value.compareTo(min) >= 0, option + " must be at least " + min.toMillis() + " ms");
+        require(value.compareTo(DURATION_MAX) <= 0, option + " must be at most " + DURATION_MAX.toDays() + " days");
     }
 
     /** Returns a copy with another interval between progress notifications. */

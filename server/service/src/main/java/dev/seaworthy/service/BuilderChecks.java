@@ -1,7 +1,6 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.node.transport.HostPort;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -30,14 +29,6 @@ final class BuilderChecks {
     static Duration checkedRequestTimeout(Duration timeout) {
         require(timeout.compareTo(Duration.ZERO) > 0, "the request timeout must be positive, not " + timeout);
         return timeout;
-    }
-
-    /** The listeners enforce this, too, but cannot name the options. */
-    static void requireLoopback(HostPort address) {
-        InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
-        require(
-                resolved.isUnresolved() || resolved.getAddress().isLoopbackAddress(),
-                address + " is not on the loopback interface: call tls(files), or plaintextOnAnyNetwork()");
     }
 
     static void require(boolean condition, String message) {

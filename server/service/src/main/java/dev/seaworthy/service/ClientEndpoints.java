@@ -1,9 +1,14 @@
 package dev.seaworthy.service;
 
+import static dev.seaworthy.service.BuilderChecks.require;
+
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.net.ClientCertificates;
+import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.TlsRestrictions;
+import dev.seaworthy.service.ops.Meters;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,19 +44,31 @@ public record ClientEndpoints(
         advertisedUrls = List.copyOf(advertisedUrls);
         Objects.requireNonNull(certificates, "certificates");
         Objects.requireNonNull(restrictions, "restrictions");
-        if (advertisedUrls.size() > ADVERTISED_URLS_MAX) {
-            throw new IllegalArgumentException("a member advertises at most " + ADVERTISED_URLS_MAX + " URLs");
-        }
-        if (listeners.isEmpty()) {
-            throw new IllegalArgumentException("a member needs at least one address for clients");
-        }
-        if (tls.isEmpty() && listeners.stream().anyMatch(Listener::encrypted)) {
-            throw new IllegalArgumentException("an encrypted listener needs a certificate");
-        }
+        require(
+                advertisedUrls.size() <= ADVERTISED_URLS_MAX,
+                "a member advertises at most " + ADVERTISED_URLS_MAX + " URLs");
+        require(!listeners.isEmpty(), "a member needs at least one address for clients");
+        require(
+                tls.isPresent() || listeners.stream().noneMatch(Listener::encrypted),
+                "an encrypted listener needs a certificate");
         for (String url : advertisedUrls) {
-            if (MemberUrls.canonical(url) == null) {
-                throw new IllegalArgumentException("expected http://HOST:PORT or https://HOST:PORT, not " + url);
-            }
+            require(MemberUrls.canonical(url) != null, "expected http://HOST:PORT or https://HOST:PORT, not " + url);
         }
+    }
+
+    /** The endpoints of a server with one address for clients, at which it uses its certificates for peers. */
+    static ClientEndpoints of(HostPort address, Optional<TlsFiles> tls, ClientCertificates certificates) {
+        List<Listener> listeners = List.of(new Listener(address, tls.isPresent()));
+        return new ClientEndpoints(listeners, List.of(), tls, certificates, TlsRestrictions.NONE);
+    }
+
+    /** Reads the certificates, if there are any, and adds their expiry to the metrics. */
+    Optional<ClientTls> loadTls(long nodeId, ServerThreads threads, Meters meters) throws IOException {
+        if (tls.isEmpty()) {
+            return Optional.empty();
+        }
+        ClientTls loaded = ClientTls.load(tls.get(), nodeId, certificates, restrictions, threads.files());
+        meters.addCertificate(loaded::expiry);
+        return Optional.of(loaded);
     }
 }

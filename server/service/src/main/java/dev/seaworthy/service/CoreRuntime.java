@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** A {@link ServerCore} with the ports of production, and the hand-offs to it and to the watch core. */
 final class CoreRuntime implements AutoCloseable {
@@ -44,6 +43,8 @@ final class CoreRuntime implements AutoCloseable {
 
     /** What the runtime shares with the rest of its member. */
     record Environment(
+            ServiceOptions options,
+            ServiceTuning tuning,
             StoreIdentity identity,
             MemberAddresses addresses,
             Optional<ClientTls> tls,
@@ -52,7 +53,9 @@ final class CoreRuntime implements AutoCloseable {
             ServerSetup setup) {}
 
     /** @param application null if there is none */
-    CoreRuntime(ServiceOptions options, ServiceTuning tuning, StateMachine application, Environment member) {
+    CoreRuntime(StateMachine application, Environment member) {
+        ServiceOptions options = member.options();
+        ServiceTuning tuning = member.tuning();
         ServerThreads threads = member.threads();
         MemberAddresses addresses = member.addresses();
         long clusterId = member.identity().clusterId();
@@ -112,8 +115,8 @@ final class CoreRuntime implements AutoCloseable {
     }
 
     /** Lets a node run the core, and announce its capabilities except those that are {@code withheld}. */
-    RaftNodeBuilder runOn(RaftNodeBuilder node, Meters meters, int withheld) {
-        return node.stateMachine(meters.store(core.stateMachine()))
+    RaftNodeBuilder runOn(RaftNodeBuilder node, int withheld) {
+        return node.stateMachine(core.stateMachine())
                 .service(channel)
                 .announcing(core.capabilities() & ~withheld)
                 .requiring(core::requiredCapabilities);
@@ -123,28 +126,18 @@ final class CoreRuntime implements AutoCloseable {
         return calls;
     }
 
-    /** See {@link CoreEvents#removal}. */
-    CompletableFuture<Void> removal() {
-        return events.removal();
-    }
-
     WatchDispatcher watches() {
         return watches;
     }
 
-    /** The store after the last command applied. */
-    StoreView view() {
-        return events.view();
+    /** The state that the core publishes for other threads. */
+    CoreEvents events() {
+        return events;
     }
 
     /** The records of the members. May be called by any thread. */
     MemberDirectory records() {
         return machine.directory();
-    }
-
-    /** See {@link CoreEvents#isProvisional}. */
-    boolean isProvisional() {
-        return events.isProvisional();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
@@ -36,10 +37,9 @@ import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.service.net.TlsRestrictions;
 import dev.seaworthy.service.ops.HostMetrics;
-import dev.seaworthy.service.ops.HostPages;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.ops.OpsPages;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.BindableService;
@@ -76,6 +76,7 @@ public final class GroupServer implements AutoCloseable {
 
     private static final long DRAIN_MILLIS = 1_000;
 
+    private final ServerSettings settings;
     private final ServerThreads threads;
     private final Meters meters = new Meters();
     private final RunningApplications running;
@@ -90,7 +91,7 @@ public final class GroupServer implements AutoCloseable {
     /** The other hosts without a client address. */
     private final List<Long> unlistedHosts;
 
-    private final HostPages pages;
+    private final OpsPages<HostHealth> pages;
     private final HostPort clientAddress;
 
     private final ServerResources resources = new ServerResources();
@@ -106,9 +107,10 @@ public final class GroupServer implements AutoCloseable {
     }
 
     GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
-        threads = new ServerThreads(wanted.nodeId);
+        settings = wanted.settings;
+        threads = new ServerThreads(settings.nodeId);
         resources.add(threads::shutdown);
-        listenerThread = new ListenerThread(wanted.nodeId, wanted.concurrentListeners);
+        listenerThread = new ListenerThread(settings.nodeId, wanted.concurrentListeners);
         leadership = new LeadershipNotifier(listenerThread);
         wanted.leadershipListeners.forEach(leadership::add);
         long budgetBytes = wanted.options.memoryPartBytes();
@@ -118,27 +120,29 @@ public final class GroupServer implements AutoCloseable {
                 Math.max(budgetBytes, 2 * ApplicationLimits.DEFAULT.eventBytesMax()),
                 leadership::of,
                 System::currentTimeMillis);
-        unlistedHosts = wanted.hosts.keySet().stream()
-                .filter(id -> id != wanted.nodeId && !wanted.clientAddresses.containsKey(id))
+        unlistedHosts = settings.peers.keySet().stream()
+                .filter(id -> id != settings.nodeId && !wanted.clientAddresses.containsKey(id))
                 .toList();
         try {
-            Optional<ClientTls> tls = loadTls(wanted);
-            tls.ifPresent(it -> meters.addCertificate(it::expiry));
+            HostPort address = settings.bound(wanted.ownClientAddress());
+            Optional<ClientTls> tls = ClientEndpoints.of(
+                            address, settings.tls, ClientCertificates.REQUIRED_WITHOUT_USER)
+                    .loadTls(settings.nodeId, threads, meters);
             HostMetrics metrics = new HostMetrics(meters);
             events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
             host = startHost(wanted, identity);
             resources.add(host::stopNow);
-            pages = new HostPages(host, metrics);
+            pages = metrics.pages(host);
             resources.add(pages::close);
-            if (wanted.metricsAddress.isPresent()) {
-                pages.listen(wanted.metricsAddress.get(), tls.map(ClientTls::http), meters.refusedConnections());
+            if (wanted.metrics.isPresent()) {
+                pages.listen(wanted.metrics.get(), tls.map(ClientTls::http), settings.plaintextAnywhere, meters);
             }
             resources.add(listeners::shutdownNow);
             calls = newCalls(wanted, identity.clusterId(), metrics);
-            HostBackups backups = new HostBackups(wanted.directory, space);
+            HostBackups backups = new HostBackups(settings.directory, space);
             backups.deletePartialUpload();
             restorer = new GroupRestorer(calls, backups, space, wanted.inMemory, databases);
-            listen(wanted, tls, backups);
+            listen(wanted, address, tls, backups);
             client = connect(wanted, tls);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
@@ -152,46 +156,35 @@ public final class GroupServer implements AutoCloseable {
                 events.halt().thenRun(() -> new Thread(this::close, "seaworthy-halt-" + nodeId()).start());
     }
 
-    private Optional<ClientTls> loadTls(GroupServerBuilder wanted) throws IOException {
-        return wanted.tls.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ClientTls.load(
-                        wanted.tls.get(),
-                        wanted.nodeId,
-                        ClientCertificates.REQUIRED_WITHOUT_USER,
-                        TlsRestrictions.NONE,
-                        threads.files()));
-    }
-
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
-        HostPort own = wanted.hosts.get(wanted.nodeId);
+        HostPort own = settings.peerAddress();
         RaftHostBuilder builder = RaftHost.builder()
-                .directory(wanted.directory)
+                .directory(settings.directory)
                 .identity(identity.clusterId(), identity.member())
                 .shareSpaceBudget(budget -> space = budget)
                 .applications(thread -> applications(wanted, identity.clusterId(), thread))
                 .options(wanted.options)
-                .divergencePolicy(wanted.divergencePolicy)
-                .listen(wanted.bound(own))
+                .divergencePolicy(settings.divergencePolicy)
+                .listen(settings.bound(own))
                 .advertised(own.port() == 0 ? null : own)
-                .addresses(wanted.hosts)
+                .addresses(settings.peers)
                 .listener(events)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
                 .callbacks(threads.clients().next());
-        if (wanted.plaintextAnywhere) {
+        if (settings.plaintextAnywhere) {
             builder.plaintextOnAnyNetwork();
         }
-        wanted.tls.ifPresent(builder::tls);
+        settings.tls.ifPresent(builder::tls);
         return builder.start();
     }
 
     private GroupApplication.Factory applications(GroupServerBuilder wanted, long clusterId, Executor thread) {
         if (wanted.durable != null) {
             databases = new DurableGroups(
-                    new DurableGroups.Host(clusterId, wanted.nodeId, wanted.directory, thread, running, meters),
+                    new DurableGroups.Host(clusterId, settings.nodeId, settings.directory, thread, running, meters),
                     space,
                     wanted.durable,
-                    DurableGroups.Pools.of(wanted.nodeId));
+                    DurableGroups.Pools.of(settings.nodeId));
             return databases;
         }
         LongFunction<? extends StateMachine> factory = wanted.inMemory;
@@ -204,7 +197,7 @@ public final class GroupServer implements AutoCloseable {
 
     private HostCalls newCalls(GroupServerBuilder wanted, long clusterId, HostMetrics metrics) {
         // Used only on the host's thread.
-        Map<Long, HostPort> addresses = new TreeMap<>(wanted.hosts);
+        Map<Long, HostPort> addresses = new TreeMap<>(settings.peers);
         BiConsumer<Long, String> addressBook = (nodeId, address) -> {
             addresses.put(nodeId, HostPort.parse(address));
             host.addresses(Map.copyOf(addresses));
@@ -217,14 +210,14 @@ public final class GroupServer implements AutoCloseable {
                 metrics);
     }
 
-    private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls, HostBackups files) throws IOException {
-        HostPort address = wanted.bound(wanted.ownClientAddress());
+    private void listen(GroupServerBuilder wanted, HostPort address, Optional<ClientTls> tls, HostBackups files)
+            throws IOException {
         ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
         HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
-        ConnectionLimit limit = ConnectionLimit.of(wanted.clientLimits.maxConnections(), meters);
-        Server server = GrpcEndpoints.listen(address, tls, wanted.plaintextAnywhere, threads.clients(), limit, http)
-                .maxConcurrentCallsPerConnection(wanted.clientLimits.callsPerConnection())
+        ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), meters);
+        Server server = GrpcEndpoints.listen(address, tls, settings.plaintextAnywhere, threads.clients(), limit, http)
+                .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
                 .intercept(meters.calls(
                         List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
@@ -250,7 +243,7 @@ public final class GroupServer implements AutoCloseable {
                         new MemberChannel(address.toString(), GrpcEndpoints.connect(address, tls, threads.clients())));
             }
         });
-        return InProcessClient.ofHosts(hosts, wanted.requestTimeout);
+        return InProcessClient.ofHosts(hosts, settings.requestTimeout);
     }
 
     /**

@@ -1,12 +1,9 @@
 package dev.seaworthy.service;
 
 import static dev.seaworthy.service.BuilderChecks.require;
-import static dev.seaworthy.service.BuilderChecks.requireLoopback;
 
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.engine.condition.DivergencePolicy;
-import dev.seaworthy.engine.digest.DigestOptions;
-import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -23,6 +20,7 @@ import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.application.UsedMachines;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
+import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.FormationDirectory;
@@ -49,40 +47,30 @@ import java.util.function.LongFunction;
 public final class GroupServerBuilder {
     private static final String ONE_KIND = "call either stateMachines or durableStateMachines, not both";
 
-    Path directory;
-    long nodeId;
-    SortedMap<Long, HostPort> hosts = new TreeMap<>();
+    final ServerSettings settings = new ServerSettings();
     HostPort clientAddress;
     SortedMap<Long, HostPort> clientAddresses = new TreeMap<>();
-    Duration requestTimeout = Duration.ofSeconds(10);
     Optional<AdministratorCheck> administrators = Optional.empty();
     final List<LongFunction<? extends LeadershipListener>> leadershipListeners = new ArrayList<>();
-    Optional<HostPort> metricsAddress = Optional.empty();
-    Optional<TlsFiles> tls = Optional.empty();
-    boolean plaintextAnywhere;
+    Optional<OpsOptions> metrics = Optional.empty();
     HostOptions options = HostOptions.DEFAULT;
-    DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
     boolean concurrentListeners;
-    ClientLimits clientLimits = ClientLimits.DEFAULT;
     HostListener listener = HostListener.NONE;
     LongFunction<? extends StateMachine> inMemory;
     LongFunction<? extends DurableStateMachine.Factory> durable;
-
-    private Optional<String> bindHost = Optional.empty();
-    private boolean joinOnly;
 
     GroupServerBuilder() {}
 
     /** The host's data directory. If it is empty or missing, {@link #start} creates the data. */
     public GroupServerBuilder directory(Path path) {
-        directory = Objects.requireNonNull(path, "path");
+        settings.directory = Objects.requireNonNull(path, "path");
         return this;
     }
 
     /** This host's id among the {@link #hosts(String) hosts}; at least 1. */
     public GroupServerBuilder nodeId(long id) {
         require(id > 0, "node ids begin at 1, not at " + id);
-        nodeId = id;
+        settings.nodeId = id;
         return this;
     }
 
@@ -97,7 +85,7 @@ public final class GroupServerBuilder {
 
     /** The same as a map. */
     public GroupServerBuilder hosts(Map<Long, HostPort> addresses) {
-        hosts = BuilderChecks.checkedMembers(addresses);
+        settings.peers = BuilderChecks.checkedMembers(addresses);
         return this;
     }
 
@@ -106,7 +94,7 @@ public final class GroupServerBuilder {
      * after {@link GroupClient#addHost}. Has no effect if the directory has data.
      */
     public GroupServerBuilder join() {
-        joinOnly = true;
+        settings.joinOnly = true;
         return this;
     }
 
@@ -167,19 +155,19 @@ public final class GroupServerBuilder {
 
     /** How long a request of {@link GroupServer#client} may take, including retries; 10 s by default. */
     public GroupServerBuilder requestTimeout(Duration timeout) {
-        requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
+        settings.requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
         return this;
     }
 
     /** See {@link RaftServerBuilder#clientLimits}. */
     public GroupServerBuilder clientLimits(ClientLimits limits) {
-        clientLimits = Objects.requireNonNull(limits, "limits");
+        settings.clientLimits = Objects.requireNonNull(limits, "limits");
         return this;
     }
 
     /** See {@link RaftServerBuilder#bindHost}. */
     public GroupServerBuilder bindHost(String host) {
-        bindHost = Optional.of(new HostPort(host, 0).host());
+        settings.bindHost = Optional.of(new HostPort(host, 0).host());
         return this;
     }
 
@@ -189,7 +177,7 @@ public final class GroupServerBuilder {
      */
     public GroupServerBuilder tls(TlsFiles files) {
         require(files.hasCertificate(), "a host needs a certificate and a key, not only the authorities");
-        tls = Optional.of(files);
+        settings.tls = Optional.of(files);
         return this;
     }
 
@@ -208,7 +196,7 @@ public final class GroupServerBuilder {
 
     /** See {@link RaftServerBuilder#plaintextOnAnyNetwork}. */
     public GroupServerBuilder plaintextOnAnyNetwork() {
-        plaintextAnywhere = true;
+        settings.plaintextAnywhere = true;
         return this;
     }
 
@@ -217,7 +205,7 @@ public final class GroupServerBuilder {
      * {@link GroupServer#metrics}.
      */
     public GroupServerBuilder metricsAddress(String address) {
-        metricsAddress = Optional.of(HostPort.parse(address));
+        metrics = Optional.of(new OpsOptions(HostPort.parse(address), false));
         return this;
     }
 
@@ -226,7 +214,7 @@ public final class GroupServerBuilder {
      * default.
      */
     public GroupServerBuilder divergencePolicy(DivergencePolicy policy) {
-        divergencePolicy = Objects.requireNonNull(policy, "policy");
+        settings.divergencePolicy = Objects.requireNonNull(policy, "policy");
         return this;
     }
 
@@ -280,61 +268,50 @@ public final class GroupServerBuilder {
      */
     public GroupServer start() throws IOException {
         validate();
-        if (FormationDirectory.isUnformed(directory)) {
+        if (FormationDirectory.isUnformed(settings.directory)) {
             createData();
         }
-        StoreIdentity identity = HostDirectory.identityOf(directory);
-        long owner = identity.member().nodeId();
-        require(
-                owner == nodeId,
-                directory + " belongs to node " + owner + ", not to node " + nodeId
-                        + ": correct nodeId and hosts, or name another directory");
+        StoreIdentity identity = HostDirectory.identityOf(settings.directory);
+        settings.requireOwner(identity, "hosts");
         return new GroupServer(this, identity);
     }
 
     private void validate() {
-        require(directory != null, "a server needs its data directory: call directory(path)");
-        require(nodeId != 0, "a server needs its id: call nodeId(id)");
+        settings.requireDirectoryAndId();
         require(
-                hosts.containsKey(nodeId),
-                "node " + nodeId + " is not among the hosts " + hosts.keySet() + ": call hosts(\"" + nodeId
-                        + "=host:port,...\")");
+                settings.peers.containsKey(settings.nodeId),
+                "node " + settings.nodeId + " is not among the hosts " + settings.peers.keySet() + ": call hosts(\""
+                        + settings.nodeId + "=host:port,...\")");
         require(
                 inMemory != null || durable != null,
                 "a server needs state machines: call stateMachines or durableStateMachines");
         require(
                 administrators.isEmpty()
-                        || tls.filter(TlsFiles::requireNodeName).isPresent(),
+                        || settings.tls.filter(TlsFiles::requireNodeName).isPresent(),
                 "administrators needs TLS in which only the hosts' certificates can act as hosts: give those"
                         + " URI:seaworthy:node:ID, and call tls(files.withNodeNames())");
         HostPort client = ownClientAddress();
         require(client != null, "a server needs a port for clients: call clientAddress(address)");
-        require(
-                client.port() == 0 || !client.equals(hosts.get(nodeId)),
-                "hosts use " + client + " already: give clientAddress another port");
-        if (tls.isEmpty() && !plaintextAnywhere) {
-            requireLoopback(bound(hosts.get(nodeId)));
-            requireLoopback(bound(client));
-            metricsAddress.ifPresent(BuilderChecks::requireLoopback);
-        }
+        settings.requireOwnPort(client, "hosts");
+        settings.requireProtected(settings.bound(settings.peerAddress()));
+        settings.requireProtected(settings.bound(client));
+        metrics.map(OpsOptions::listen).ifPresent(settings::requireProtected);
     }
 
     private void createData() throws IOException {
-        if (RestorePlan.isIn(directory)) {
-            throw new StoreException(directory + " is not empty: move its folder '" + FormationDirectory.RESTORED
-                    + "' away. Backups of groups are restored into running hosts");
+        if (RestorePlan.isIn(settings.directory)) {
+            throw new StoreException(settings.directory + " is not empty: move its folder '"
+                    + FormationDirectory.RESTORED + "' away. Backups of groups are restored into running hosts");
         }
         require(
-                !joinOnly || hosts.size() > 1,
-                directory + " holds no data, and there is no host to join: list one in hosts, or omit join()");
-        HostPort own = hosts.get(nodeId);
-        FormationOptions formation = new FormationOptions(
-                directory, MemberList.of(nodeId, hosts, "groups"), bound(own), hosts, tls, plaintextAnywhere);
+                !settings.joinOnly || settings.peers.size() > 1,
+                settings.directory + " holds no data, and there is no host to join: list one in hosts, or omit join()");
+        FormationOptions formation = settings.formation("groups");
         ClusterFormation.Formatter formatter =
                 (data, identity, initial) -> RaftHost.format(data, identity.clusterId(), identity.member(), initial);
         try {
-            if (joinOnly) {
-                ClusterJoin.run(formation, own, formatter).ifPresent(refusal -> {
+            if (settings.joinOnly) {
+                ClusterJoin.run(formation, settings.peerAddress(), formatter).ifPresent(refusal -> {
                     throw new IllegalStateException("the cluster has refused this host as " + refusal
                             + ": check that hosts lists GroupServers, and the certificate");
                 });
@@ -348,16 +325,13 @@ public final class GroupServerBuilder {
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("node " + nodeId + " was interrupted while it waited for the other hosts");
+            throw new InterruptedIOException(
+                    "node " + settings.nodeId + " was interrupted while it waited for the other hosts");
         }
     }
 
     /** Null if there is none. */
     HostPort ownClientAddress() {
-        return clientAddress != null ? clientAddress : clientAddresses.get(nodeId);
-    }
-
-    HostPort bound(HostPort address) {
-        return new HostPort(bindHost.orElse(address.host()), address.port());
+        return clientAddress != null ? clientAddress : clientAddresses.get(settings.nodeId);
     }
 }

@@ -110,10 +110,7 @@ public final class KvClientException extends RuntimeException {
 
     /** Describes the innermost cause, which concerns the network; the outer ones concern the library. */
     private static String describeRootCause(StatusRuntimeException failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Diagnosis.rootCause(failure);
         if (cause instanceof UnknownHostException) {
             return "the name does not resolve (check its spelling, and DNS)";
         }

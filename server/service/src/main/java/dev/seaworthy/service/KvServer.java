@@ -6,9 +6,8 @@ import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.kv.HashAt;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.runtime.ServerDrain;
@@ -59,7 +58,7 @@ public final class KvServer implements AutoCloseable {
     private final ServerThreads threads;
     private final CoreRuntime core;
     private final ClientListeners listeners = new ClientListeners();
-    private final OpsPages ops;
+    private final OpsPages<NodeStatus> ops;
     private final ServerResources resources = new ServerResources();
     private final CompletableFuture<Void> removal;
     /** Null unless the member serves its own process. */
@@ -106,11 +105,8 @@ public final class KvServer implements AutoCloseable {
      */
     public static KvServer startDurable(
             ServiceOptions options, ServiceTuning tuning, DurableStateMachine.Factory factory) throws IOException {
-        return new KvServer(
-                options,
-                tuning,
-                ServerSetup.ofStore(
-                        new UserMachine.Durable(Objects.requireNonNull(factory, "factory")), Capabilities.NONE));
+        UserMachine machine = new UserMachine.Durable(Objects.requireNonNull(factory, "factory"));
+        return new KvServer(options, tuning, ServerSetup.ofStore(machine, Capabilities.NONE));
     }
 
     /**
@@ -140,29 +136,27 @@ public final class KvServer implements AutoCloseable {
         Meters meters = new Meters();
         resources.add(threads::shutdown);
         try {
-            ClientEndpoints endpoints = options.effectiveClientEndpoints();
-            Optional<ClientTls> tls = endpoints.tls().isPresent()
-                    ? Optional.of(ClientTls.load(
-                            endpoints.tls().get(),
-                            self,
-                            endpoints.certificates(),
-                            endpoints.restrictions(),
-                            threads.files()))
-                    : Optional.empty();
+            Optional<ClientTls> tls = options.effectiveClientEndpoints().loadTls(self, threads, meters);
             CoreRuntime.Environment member =
-                    new CoreRuntime.Environment(identity, addresses, tls, threads, meters, setup);
+                    new CoreRuntime.Environment(options, tuning, identity, addresses, tls, threads, meters, setup);
             RaftNodeBuilder builder = RaftNode.builder();
             StateMachine application = openApplication(options.data(), member, builder);
-            core = new CoreRuntime(options, tuning, application, member);
+            core = new CoreRuntime(application, member);
             resources.add(core::close);
-            ops = ops(options, tls, meters, self);
-            node = node(options, tuning, member, builder);
+            MonitoredMember monitored =
+                    new MonitoredMember(self, options.version(), options.data(), core.events()::view, meters);
+            ops = monitored.pages(GrpcServices.ETCD_VERSION);
+            resources.add(ops::close);
+            if (options.ops().isPresent()) {
+                ops.listen(options.ops().get(), tls.map(ClientTls::http), options.plaintextAnywhere(), meters);
+            }
+            node = node(member, builder);
             resources.add(node::stopNow);
 
             resources.add(listeners::shutdownNow);
             watchLoop(Math.max(tuning.limits().electionTimeoutMaxNanos(), TimeUnit.SECONDS.toNanos(1)));
             beforeClients.run(core.calls());
-            MemberServices services = new MemberServices(options, tuning, member, core, health);
+            MemberServices services = new MemberServices(member, core, health);
             if (setup.has(ServerSetup.Feature.IN_PROCESS)) {
                 inProcessChannel = services.serveInProcess(listeners);
                 resources.add(inProcessChannel::shutdownNow);
@@ -174,10 +168,11 @@ public final class KvServer implements AutoCloseable {
             CompletableFuture<Void> unused = node.status()
                     .thenAccept(now -> addresses.setListener(now.replica().configuration(), node::addresses));
             addresses.keepSaved(threads.files());
-            ops.onStarted(
+            monitored.onStarted(
+                    ops,
                     node,
                     () -> application instanceof DurableApplication durable && durable.hasFailedVerification(),
-                    core::isProvisional,
+                    core.events()::isProvisional,
                     core::records);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
@@ -186,7 +181,8 @@ public final class KvServer implements AutoCloseable {
         }
 
         clientAddresses().forEach(address -> LOG.info("node {} serves clients at {}", self, address));
-        removal = core.removal()
+        removal = core.events()
+                .removal()
                 .thenRunAsync(
                         () -> dismissClients(options.requestTimeout()),
                         work -> new Thread(work, "seaworthy-removed-" + self).start());
@@ -237,26 +233,16 @@ public final class KvServer implements AutoCloseable {
         health.whenHalted(listener);
     }
 
-    private OpsPages ops(ServiceOptions options, Optional<ClientTls> tls, Meters meters, long self) throws IOException {
-        byte[] question = KvCodec.encodeQuery(new HashAt(0));
-        MonitoredMember subject = new MonitoredMember(
-                self, options.version(), GrpcServices.ETCD_VERSION, options.data(), core::view, question);
-        tls.ifPresent(it -> meters.addCertificate(it::expiry));
-        OpsPages opened =
-                OpsPages.open(options.ops(), tls.map(ClientTls::http), options.plaintextAnywhere(), meters, subject);
-        resources.add(opened::close);
-        return opened;
-    }
-
-    private RaftNode node(
-            ServiceOptions options, ServiceTuning tuning, CoreRuntime.Environment member, RaftNodeBuilder builder)
-            throws IOException {
+    private RaftNode node(CoreRuntime.Environment member, RaftNodeBuilder builder) throws IOException {
+        ServiceOptions options = member.options();
+        ServiceTuning tuning = member.tuning();
         StoreIdentity identity = member.identity();
         Meters meters = member.meters();
-        core.runOn(builder, meters, member.setup().withheld())
+        core.runOn(builder, member.setup().withheld())
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .observer(meters.replica())
+                .applyObserver(meters.applies())
                 .peerObserver(meters.peers())
                 .syncObserver(health.observing(meters.log(), threads.clients().next()))
                 .listen(options.listenPeer())
@@ -296,7 +282,7 @@ public final class KvServer implements AutoCloseable {
 
     /** Whether this member has caught up with its cluster at least once since it started. */
     public boolean hasCaughtUp() {
-        return !core.isProvisional();
+        return !core.events().isProvisional();
     }
 
     /** The first address on which this member listens for clients, with the actual port if 0 was configured. */

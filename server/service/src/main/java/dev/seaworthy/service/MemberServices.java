@@ -16,7 +16,7 @@ import dev.seaworthy.service.http.MessageLimits;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.service.ops.OpsPages;
+import dev.seaworthy.service.ops.PageProvider;
 import dev.seaworthy.service.protocol.Headers;
 import dev.seaworthy.service.watch.WatchService;
 import dev.seaworthy.service.watch.WatchStreamLimit;
@@ -42,8 +42,6 @@ final class MemberServices {
             LockGrpc.SERVICE_NAME,
             ElectionGrpc.SERVICE_NAME);
 
-    private final ServiceOptions options;
-    private final ServiceTuning tuning;
     private final CoreRuntime.Environment member;
     private final List<BindableService> services;
     private final Set<String> disabled;
@@ -52,21 +50,16 @@ final class MemberServices {
     /** A call passes them from the last to the first. */
     private final List<ServerInterceptor> interceptors;
 
-    MemberServices(
-            ServiceOptions options,
-            ServiceTuning tuning,
-            CoreRuntime.Environment member,
-            CoreRuntime core,
-            HealthTracker health) {
-        this.options = options;
-        this.tuning = tuning;
+    MemberServices(CoreRuntime.Environment member, CoreRuntime core, HealthTracker health) {
+        ServiceOptions options = member.options();
+        ServiceTuning tuning = member.tuning();
         this.member = member;
         ServerThreads threads = member.threads();
         long clusterId = member.identity().clusterId();
         Headers headers = new Headers(clusterId, member.identity().member().nodeId(), health::term);
         ApiOptions api = tuning.api();
         UnaryCalls unary = new UnaryCalls(headers, threads.queries());
-        services = new ArrayList<>(new GrpcServices(unary, core::view, api.maxRequestBytes(), api.maxTxnOps())
+        services = new ArrayList<>(new GrpcServices(unary, core.events()::view, api.maxRequestBytes(), api.maxTxnOps())
                 .create(options.data(), options.version(), threads.files()));
         WatchStreamLimit watchStreams =
                 new WatchStreamLimit(tuning.clientLimits().maxWatchStreams(), member.meters());
@@ -94,7 +87,9 @@ final class MemberServices {
     }
 
     /** Starts a server at each address for clients. */
-    void listen(ClientListeners listeners, OpsPages pages) throws IOException {
+    void listen(ClientListeners listeners, PageProvider pages) throws IOException {
+        ServiceOptions options = member.options();
+        ServiceTuning tuning = member.tuning();
         HttpGateway http = new HttpGateway(
                 pages,
                 services.stream()

@@ -1,14 +1,12 @@
 package dev.seaworthy.service;
 
 import static dev.seaworthy.service.BuilderChecks.require;
-import static dev.seaworthy.service.BuilderChecks.requireLoopback;
 
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.CoreOptions;
-import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.ClusterListener;
@@ -17,7 +15,6 @@ import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.RaftNodeBuilder;
-import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.node.transport.TlsFiles;
@@ -44,8 +41,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -57,40 +52,31 @@ public final class RaftServerBuilder {
     private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
     private final List<ClusterListener> clusterListeners = new ArrayList<>();
     private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
-    private Path directory;
-    private long nodeId;
-    private SortedMap<Long, HostPort> members = new TreeMap<>();
-    private boolean joinOnly;
+    private final ServerSettings settings = new ServerSettings();
     private UserMachine machine = UserMachine.NONE;
     private HostPort clientAddress = HostPort.anyLoopback();
-    private Optional<String> bindHost = Optional.empty();
-    private Optional<TlsFiles> tls = Optional.empty();
     private boolean clientsWithoutCertificate;
-    private boolean plaintextAnywhere;
     private Optional<OpsOptions> metrics = Optional.empty();
     private LogStoreKind logStore = LogStoreKind.LEVELDB;
     private Optional<LogStoreProvider> customLogStore = Optional.empty();
     private Optional<PeerTransport> transport = Optional.empty();
     private ServiceTuning tuning = ServiceTuning.DEFAULT;
     private int electionPriority;
-    private DivergencePolicy divergencePolicy = ServiceTuning.DEFAULT.divergencePolicy();
-    private ClientLimits clientLimits = ClientLimits.DEFAULT;
     private Optional<ClockBound> leaseClock = Optional.empty();
-    private Duration requestTimeout = Duration.ofSeconds(10);
     private Consumer<NodeHalt> haltListener = halt -> {};
 
     RaftServerBuilder() {}
 
     /** The member's data directory. If it is empty or missing, {@link #start} creates the data. */
     public RaftServerBuilder directory(Path path) {
-        directory = Objects.requireNonNull(path, "path");
+        settings.directory = Objects.requireNonNull(path, "path");
         return this;
     }
 
     /** This member's id among the {@link #members(String) members}; at least 1. */
     public RaftServerBuilder nodeId(long id) {
         require(id > 0, "node ids begin at 1, not at " + id);
-        nodeId = id;
+        settings.nodeId = id;
         return this;
     }
 
@@ -100,13 +86,12 @@ public final class RaftServerBuilder {
      * in the log, whatever this list says.
      */
     public RaftServerBuilder members(String addresses) {
-        members(ServiceOptions.addresses(addresses));
-        return this;
+        return members(ServiceOptions.addresses(addresses));
     }
 
     /** The same as a map. */
     public RaftServerBuilder members(Map<Long, HostPort> addresses) {
-        members = BuilderChecks.checkedMembers(addresses);
+        settings.peers = BuilderChecks.checkedMembers(addresses);
         return this;
     }
 
@@ -115,7 +100,7 @@ public final class RaftServerBuilder {
      * after {@link RaftServer#addMember}. Has no effect if the directory has data.
      */
     public RaftServerBuilder join() {
-        joinOnly = true;
+        settings.joinOnly = true;
         return this;
     }
 
@@ -150,7 +135,7 @@ public final class RaftServerBuilder {
 
     /** How many connections and streams the {@link #clientAddress} admits; {@link ClientLimits#DEFAULT} by default. */
     public RaftServerBuilder clientLimits(ClientLimits limits) {
-        clientLimits = Objects.requireNonNull(limits, "limits");
+        settings.clientLimits = Objects.requireNonNull(limits, "limits");
         return this;
     }
 
@@ -159,14 +144,14 @@ public final class RaftServerBuilder {
      * addresses.
      */
     public RaftServerBuilder bindHost(String host) {
-        bindHost = Optional.of(new HostPort(host, 0).host());
+        settings.bindHost = Optional.of(new HostPort(host, 0).host());
         return this;
     }
 
     /** Enables mutual TLS for members and clients. Without it, only the loopback interface is allowed. */
     public RaftServerBuilder tls(TlsFiles files) {
         require(files.hasCertificate(), "a member needs a certificate and a key, not only the authorities");
-        tls = Optional.of(files);
+        settings.tls = Optional.of(files);
         return this;
     }
 
@@ -178,7 +163,7 @@ public final class RaftServerBuilder {
 
     /** Allows plaintext beyond the loopback interface. Anyone who reaches a port can then read and change the state. */
     public RaftServerBuilder plaintextOnAnyNetwork() {
-        plaintextAnywhere = true;
+        settings.plaintextAnywhere = true;
         return this;
     }
 
@@ -260,13 +245,13 @@ public final class RaftServerBuilder {
 
     /** What this member does when it differs from the majority; {@link DivergencePolicy#HALT_ON_STATE} by default. */
     public RaftServerBuilder divergencePolicy(DivergencePolicy policy) {
-        divergencePolicy = Objects.requireNonNull(policy, "policy");
+        settings.divergencePolicy = Objects.requireNonNull(policy, "policy");
         return this;
     }
 
     /** How long a request of the {@link RaftServer} may take, including retries; 10 s by default. */
     public RaftServerBuilder requestTimeout(Duration timeout) {
-        requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
+        settings.requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
         return this;
     }
 
@@ -322,22 +307,22 @@ public final class RaftServerBuilder {
         if (machine instanceof UserMachine.InMemory inMemory) {
             UsedMachines.claim(inMemory.machine(), "call stateMachine with a new object for every start");
         }
-        if (FormationDirectory.isUnformed(directory)) {
+        if (FormationDirectory.isUnformed(settings.directory)) {
             createData();
         }
-        long owner = DataDirectory.identityOf(directory).member().nodeId();
-        require(
-                owner == nodeId,
-                directory + " belongs to node " + owner + ", not to node " + nodeId
-                        + ": correct nodeId and members, or name another directory");
+        settings.requireOwner(DataDirectory.identityOf(settings.directory), "members");
 
-        MemberListeners listeners = new MemberListeners(nodeId);
+        MemberListeners listeners = new MemberListeners(settings.nodeId);
         try {
             ServerSetup setup = new ServerSetup(
                     machine, Set.copyOf(features), Optional.of(listeners), this::configure, Capabilities.NONE);
-            ServiceTuning tuned = tuning.withDivergencePolicy(divergencePolicy).withClientLimits(clientLimits);
-            RaftServer server =
-                    new RaftServer(new KvServer(options(), tuned, setup), listeners, requestTimeout, tls.isPresent());
+            ServiceTuning tuned =
+                    tuning.withDivergencePolicy(settings.divergencePolicy).withClientLimits(settings.clientLimits);
+            RaftServer server = new RaftServer(
+                    new KvServer(options(), tuned, setup),
+                    listeners,
+                    settings.requestTimeout,
+                    settings.tls.isPresent());
             leadershipListeners.forEach(server::addLeadershipListener);
             clusterListeners.forEach(server::addClusterListener);
             server.closeOnHalt(haltListener);
@@ -356,14 +341,13 @@ public final class RaftServerBuilder {
     }
 
     private void validate() {
-        require(directory != null, "a server needs its data directory: call directory(path)");
-        require(nodeId != 0, "a server needs its id: call nodeId(id)");
+        settings.requireDirectoryAndId();
         require(
-                !members.isEmpty(),
-                "a server needs the members' addresses: call members(\"" + nodeId + "=host:port,...\")");
+                !settings.peers.isEmpty(),
+                "a server needs the members' addresses: call members(\"" + settings.nodeId + "=host:port,...\")");
         require(
-                members.containsKey(nodeId),
-                "node " + nodeId + " is not among the members " + members.keySet()
+                settings.peers.containsKey(settings.nodeId),
+                "node " + settings.nodeId + " is not among the members " + settings.peers.keySet()
                         + ": correct nodeId(id), or add its address to members(list)");
         require(
                 !machine.equals(UserMachine.NONE) || features.contains(ServerSetup.Feature.STORE),
@@ -371,27 +355,23 @@ public final class RaftServerBuilder {
         require(
                 features.contains(ServerSetup.Feature.CLIENT_PORT) || !features.contains(ServerSetup.Feature.STORE),
                 "keyValueStore needs a port: call clientAddress");
+        settings.requireOwnPort(clientAddress, "members");
         require(
-                clientAddress.port() == 0 || !clientAddress.equals(members.get(nodeId)),
-                "members use " + clientAddress + " already: give clientAddress another port");
-        require(tls.isPresent() || !clientsWithoutCertificate, "clientsWithoutCertificate needs TLS: call tls(files)");
-        if (tls.isEmpty() && !plaintextAnywhere) {
-            requireLoopback(bound(members.get(nodeId)));
-            requireLoopback(bound(clientAddress));
-        }
+                settings.tls.isPresent() || !clientsWithoutCertificate,
+                "clientsWithoutCertificate needs TLS: call tls(files)");
+        settings.requireProtected(settings.bound(settings.peerAddress()));
+        settings.requireProtected(settings.bound(clientAddress));
     }
 
     private void createData() throws IOException {
         require(
-                !joinOnly || members.size() > 1 || RestorePlan.isIn(directory),
-                directory
+                !settings.joinOnly || settings.peers.size() > 1 || RestorePlan.isIn(settings.directory),
+                settings.directory
                         + " holds no data, and there is no member to join: list one in members, or omit"
                         + " join() for a new cluster");
-        HostPort own = members.get(nodeId);
-        FormationOptions options = new FormationOptions(
-                directory, MemberList.of(nodeId, members, ""), bound(own), members, tls, plaintextAnywhere);
+        HostPort own = settings.peerAddress();
         try {
-            new MemberBootstrap(options, own, joinOnly, logStore, customLogStore)
+            new MemberBootstrap(settings.formation(""), own, settings.joinOnly, logStore, customLogStore)
                     .run()
                     .ifPresent(refusal -> {
                         throw new IllegalStateException(refusal.situation() + ". " + explain(refusal.reason(), own));
@@ -399,7 +379,7 @@ public final class RaftServerBuilder {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(
-                    "node " + nodeId + " was interrupted while it waited for the other members");
+                    "node " + settings.nodeId + " was interrupted while it waited for the other members");
         }
     }
 
@@ -415,22 +395,18 @@ public final class RaftServerBuilder {
     }
 
     private ServiceOptions options() {
-        Map<Long, HostPort> advertised = clientAddress.port() == 0 ? Map.of() : Map.of(nodeId, clientAddress);
+        Map<Long, HostPort> advertised = clientAddress.port() == 0 ? Map.of() : Map.of(settings.nodeId, clientAddress);
         return new ServiceOptions(
-                directory,
-                bound(members.get(nodeId)),
-                bound(clientAddress),
-                members,
+                settings.directory,
+                settings.bound(settings.peerAddress()),
+                settings.bound(clientAddress),
+                settings.peers,
                 advertised,
-                tls,
-                plaintextAnywhere,
+                settings.tls,
+                settings.plaintextAnywhere,
                 ServiceOptions.REQUEST_TIMEOUT,
                 "embedded",
                 metrics,
                 clientsWithoutCertificate);
-    }
-
-    private HostPort bound(HostPort address) {
-        return new HostPort(bindHost.orElse(address.host()), address.port());
     }
 }

@@ -31,26 +31,17 @@ import org.slf4j.LoggerFactory;
  * be killed at any time, and all founders may do it at once.
  *
  * <p>An existing cluster is never changed, because that would lock out its clients. Not part of the supported API.
+ *
+ * @param origin the name of the setting, for the log
+ * @param password called only in a new cluster
  */
-public final class RootUser {
+public record RootUser(String origin, Supplier<String> password) {
     private static final Logger LOG = LoggerFactory.getLogger(RootUser.class);
     private static final String PENDING = "root-pending";
     private static final long PAUSE_MILLIS = 200;
 
     /** The connections of clients are numbered from 1. */
     private static final long CONNECTION = 0;
-
-    private final String origin;
-    private final Supplier<String> password;
-
-    /**
-     * @param origin the name of the setting, for the log
-     * @param password called only in a new cluster
-     */
-    public RootUser(String origin, Supplier<String> password) {
-        this.origin = origin;
-        this.password = password;
-    }
 
     /**
      * Marks the data of a founder, before it is complete. The file has the revision of the users just before

@@ -15,8 +15,20 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads on which a member serves clients, all of them daemons. Thread-safe. */
-final class ServerThreads {
+/**
+ * The threads on which a member serves clients, all of them daemons. Thread-safe.
+ *
+ * @param clients handle clients' connections; must not block
+ * @param queries runs queries that take long
+ * @param watchers serves watchers, one piece of work after another
+ * @param files accesses files, which may take long
+ */
+record ServerThreads(
+        EventLoopGroup clients,
+        ExecutorService queries,
+        ScheduledExecutorService watchers,
+        ExecutorService passwords,
+        ScheduledExecutorService files) {
     /** Half of the processors handle clients' connections; the replica and its disk need the others. */
     static final int CLIENT_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
@@ -27,23 +39,13 @@ final class ServerThreads {
 
     private static final long END_SECONDS = 1;
 
-    private final EventLoopGroup clients;
-    private final ScheduledExecutorService files;
-    private final ExecutorService queries;
-    private final ScheduledExecutorService watchers;
-    private final ExecutorService passwords;
-
     ServerThreads(long nodeId) {
-        clients = Sockets.eventLoops(CLIENT_THREADS, DaemonThreads.factory("seaworthy-clients-" + nodeId));
-        queries = Executors.newFixedThreadPool(QUERY_THREADS, DaemonThreads.factory("seaworthy-queries-" + nodeId));
-        watchers = WatchDispatcher.newExecutor(DaemonThreads.factory("seaworthy-watchers-" + nodeId));
-        passwords = Executors.newCachedThreadPool(DaemonThreads.factory("seaworthy-passwords-" + nodeId));
-        files = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("seaworthy-files-" + nodeId));
-    }
-
-    /** Handle clients' connections; must not block. */
-    EventLoopGroup clients() {
-        return clients;
+        this(
+                Sockets.eventLoops(CLIENT_THREADS, DaemonThreads.factory("seaworthy-clients-" + nodeId)),
+                Executors.newFixedThreadPool(QUERY_THREADS, DaemonThreads.factory("seaworthy-queries-" + nodeId)),
+                WatchDispatcher.newExecutor(DaemonThreads.factory("seaworthy-watchers-" + nodeId)),
+                Executors.newCachedThreadPool(DaemonThreads.factory("seaworthy-passwords-" + nodeId)),
+                new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("seaworthy-files-" + nodeId)));
     }
 
     /** The thread of {@link #clients} that calls this, or any of them if called by another thread. */
@@ -80,24 +82,9 @@ final class ServerThreads {
         };
     }
 
-    /** Runs queries that take long. */
-    Executor queries() {
-        return queries;
-    }
-
-    /** Serves watchers, one piece of work after another. */
-    ScheduledExecutorService watchers() {
-        return watchers;
-    }
-
     /** Runs the core's jobs of one kind. */
     Executor workers(Workers.Kind kind) {
         return kind == Workers.Kind.PASSWORD ? passwords : queries;
-    }
-
-    /** Accesses files, which may take long. */
-    ScheduledExecutorService files() {
-        return files;
     }
 
     /** Shuts all threads down. Waits only for a file that is being written, which the next start may write, too. */

@@ -4,12 +4,10 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.net.ClientCertificates;
-import dev.seaworthy.service.net.TlsRestrictions;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -223,11 +221,9 @@ public record ServiceOptions(
 
     /** How clients are served, with or without {@link #clientEndpoints}. */
     ClientEndpoints effectiveClientEndpoints() {
-        return clientEndpoints.orElseGet(() -> new ClientEndpoints(
-                List.of(new ClientEndpoints.Listener(listenClient, tls.isPresent())),
-                List.of(),
+        return clientEndpoints.orElseGet(() -> ClientEndpoints.of(
+                listenClient,
                 tls,
-                clientsWithoutCertificate ? ClientCertificates.OPTIONAL : ClientCertificates.REQUIRED,
-                TlsRestrictions.NONE));
+                clientsWithoutCertificate ? ClientCertificates.OPTIONAL : ClientCertificates.REQUIRED));
     }
 }

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableLimits;
+import dev.seaworthy.engine.durable.DurableObserver;
 import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.group.GroupApplication;
@@ -18,6 +19,7 @@ import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.directory.FolderOwner;
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.state.StateDirectory;
@@ -25,7 +27,6 @@ import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -48,7 +49,6 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,9 +167,9 @@ public final class DurableGroups implements GroupApplication.Factory {
     }
 
     private static List<Path> list(Path root) {
-        try (Stream<Path> folders = Files.notExists(root) ? Stream.empty() : Files.list(root)) {
-            return folders.toList();
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            return Folders.list(root);
+        } catch (IOException e) {
             throw new StoreException("the databases in " + root + " could not be listed", e);
         }
     }
@@ -233,8 +233,7 @@ public final class DurableGroups implements GroupApplication.Factory {
                         .execute(() -> replicaTasks
                                 .getOrDefault(database, dropped -> {})
                                 .accept(done)));
-        DurableEvents events =
-                new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
+        DurableObserver events = meters.observer("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
         DurableApplication opened =
                 DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);

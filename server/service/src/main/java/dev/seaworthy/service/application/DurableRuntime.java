@@ -4,6 +4,7 @@ import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableLimits;
+import dev.seaworthy.engine.durable.DurableObserver;
 import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -64,10 +65,8 @@ public final class DurableRuntime implements AutoCloseable {
                 data.resolve(StateDirectory.NAME),
                 task -> DaemonThreads.daemon("seaworthy-state-close-" + nodeId, task)
                         .start());
-        DurableEvents events = new DurableEvents(
-                "node " + nodeId,
-                "The member halts: correct the code or the disk, and start it again",
-                new DurableMeters(meters));
+        DurableObserver events = new DurableMeters(meters)
+                .observer("node " + nodeId, "The member halts: correct the code or the disk, and start it again");
         DurablePorts ports =
                 new DurablePorts(factory, database.files(), database.workers(this::execute, replica), events);
         lock = DirectoryLock.acquire(data);

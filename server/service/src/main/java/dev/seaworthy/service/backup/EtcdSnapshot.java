@@ -14,6 +14,7 @@ import dev.seaworthy.service.bolt.BoltReader;
 import dev.seaworthy.service.bolt.BoltWriter;
 import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.protocol.ToEtcd;
+import dev.seaworthy.service.relay.KvMessages;
 import io.grpc.StatusRuntimeException;
 import io.netty.util.collection.LongObjectHashMap;
 import java.io.IOException;
@@ -160,14 +161,7 @@ public final class EtcdSnapshot {
             if (revision.length > REVISION_BYTES || value.length == 0) {
                 visitor.visit(at, pair.getKey(), null);
             } else if (pair.getModRevision() == at) {
-                KeyValue put = new KeyValue(
-                        pair.getKey().toByteArray(),
-                        pair.getValue().toByteArray(),
-                        pair.getCreateRevision(),
-                        at,
-                        pair.getVersion(),
-                        pair.getLease());
-                visitor.visit(at, pair.getKey(), put);
+                visitor.visit(at, pair.getKey(), KvMessages.pair(pair));
             } else {
                 throw new IllegalArgumentException("revision " + pair.getModRevision() + " among those of " + at);
             }

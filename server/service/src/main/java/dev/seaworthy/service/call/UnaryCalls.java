@@ -1,5 +1,6 @@
 package dev.seaworthy.service.call;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.kv.KvReply;
@@ -28,43 +29,56 @@ public record UnaryCalls(Headers headers, Executor builders) {
     }
 
     /**
-     * Converts a message, submits it, and sends the response or the failure.
+     * Returns the current call. Use exactly one of its methods, before the service's method returns.
      *
      * @param request converts the message; throws the status for the client if it is invalid
      */
-    public <R, M> void serve(
-            MessageLite message, StreamObserver<M> client, Supplier<Request<R>> request, ResponseMapper<R, M> form) {
-        submit(message, client, request, done -> {
-            Runnable send = () -> CallResults.send(client, () -> form.apply(done.value(), headers.at(done.revision())));
-            // Other values are either small, or bytes that are not copied.
-            if (done.value() instanceof KvReply reply && reply.footprint() > ResponseLimits.SMALL_BYTES) {
-                offload(client, send);
-            } else {
-                send.run();
-            }
-        });
+    public <R, M extends Message> Unary<R, M> of(
+            MessageLite message, StreamObserver<M> client, Supplier<Request<R>> request) {
+        return new Unary<>(this, message, client, request);
     }
 
-    /** Like {@link #serve}, but {@code respond} has to end the call. */
-    public <R> void submit(
-            MessageLite message,
-            StreamObserver<?> client,
-            Supplier<Request<R>> request,
-            Consumer<Outcome.Done<R>> respond) {
-        Request<R> converted;
-        try {
-            converted = request.get();
-        } catch (RuntimeException invalid) {
-            reject(client, invalid);
-            return;
+    /** A call that has yet to be submitted. */
+    public record Unary<R, M extends Message>(
+            UnaryCalls calls, MessageLite message, StreamObserver<M> client, Supplier<Request<R>> request) {
+        /** Converts the message, submits it, and sends the response or the failure. */
+        public void serve(ResponseMapper<R, M> form) {
+            submit(done -> calls.respond(client, done.value(), done.revision(), form));
         }
-        GrpcCall.current().submit(converted, message.getSerializedSize(), (outcome, reserved) -> {
-            if (outcome instanceof Outcome.Done<R> done) {
-                respond.accept(done);
-            } else {
-                client.onError(EtcdErrors.failure(outcome));
+
+        /** Like {@link #serve}, for a response that has only its header. */
+        public void acknowledge(M emptyResponse) {
+            serve((value, header) -> Headers.addTo(emptyResponse, header));
+        }
+
+        /** Like {@link #serve}, but {@code respond} has to end the call. */
+        public void submit(Consumer<Outcome.Done<R>> respond) {
+            Request<R> converted;
+            try {
+                converted = request.get();
+            } catch (RuntimeException invalid) {
+                calls.reject(client, invalid);
+                return;
             }
-        });
+            GrpcCall.current().submit(converted, message.getSerializedSize(), (outcome, reserved) -> {
+                if (outcome instanceof Outcome.Done<R> done) {
+                    respond.accept(done);
+                } else {
+                    client.onError(EtcdErrors.failure(outcome));
+                }
+            });
+        }
+    }
+
+    /** Ends a call with the response for a value, which is built on another thread if it is large. */
+    public <R, M> void respond(StreamObserver<M> client, R value, long revision, ResponseMapper<R, M> form) {
+        Runnable send = () -> CallResults.send(client, () -> form.apply(value, headers.at(revision)));
+        // Other values are either small, or bytes that are not copied.
+        if (value instanceof KvReply reply && reply.footprint() > ResponseLimits.SMALL_BYTES) {
+            offload(client, send);
+        } else {
+            send.run();
+        }
     }
 
     /** Ends the current call, whose request is invalid. */

@@ -1,9 +1,9 @@
 package dev.seaworthy.service.group;
 
-import com.google.protobuf.Message;
+import static dev.seaworthy.service.group.GroupMessages.members;
+
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.etcd.SnapshotResponse;
@@ -17,10 +17,10 @@ import dev.seaworthy.etcd.groups.SaveGroupRequest;
 import dev.seaworthy.etcd.groups.UnfenceCatalogRequest;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
-import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.call.BlobStream;
 import dev.seaworthy.service.group.HostCalls.Call;
+import dev.seaworthy.service.group.HostCalls.Start;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -28,8 +28,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** Converts the requests of the service {@code GroupBackups} to calls for the core. Thread-safe. */
 public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImplBase {
@@ -70,18 +68,17 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
     @Override
     public void save(SaveGroupRequest request, StreamObserver<SnapshotResponse> client) {
         BlobStream blobs = new BlobStream((ServerCallStreamObserver<SnapshotResponse>) client, () -> false);
-        Call<BackupCalls.Captured> call = new Call<>(
-                request.getGroup(),
-                false,
-                (core, done) -> core.backups().capture(request.getGroup(), request.getAllowStale(), done));
-        CompletableFuture<Void> unused = calls.submit(call).thenAccept(reply -> {
-            if (reply instanceof GroupReply.Done<BackupCalls.Captured> captured) {
-                DaemonThreads.daemon("seaworthy-snapshot", () -> send(captured.value(), blobs))
-                        .start();
-            } else {
-                calls.respond(client, ((GroupReply.Failed<?>) reply).retyped());
-            }
-        });
+        Start<BackupCalls.Captured> capture =
+                (core, done) -> core.backups().capture(request.getGroup(), request.getAllowStale(), done);
+        CompletableFuture<Void> unused = calls.submit(request.getGroup(), capture)
+                .thenAccept(reply -> {
+                    if (reply instanceof GroupReply.Done<BackupCalls.Captured> captured) {
+                        DaemonThreads.daemon("seaworthy-snapshot", () -> send(captured.value(), blobs))
+                                .start();
+                    } else {
+                        calls.respond(client, ((GroupReply.Failed<?>) reply).retyped());
+                    }
+                });
     }
 
     private void send(BackupCalls.Captured captured, BlobStream blobs) {
@@ -98,48 +95,30 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
     }
 
     private List<LogEntry> readLog(BackupCalls.Captured captured, long firstIndex) {
-        Call<List<LogEntry>> call = new Call<>(
-                captured.head().groupId(),
-                false,
-                (core, done) -> core.backups()
-                        .readLog(captured, firstIndex, entries -> done.accept(new GroupReply.Done<>(entries))));
-        return calls.submit(call).join() instanceof GroupReply.Done<List<LogEntry>> read ? read.value() : List.of();
+        Start<List<LogEntry>> start = (core, done) ->
+                core.backups().readLog(captured, firstIndex, entries -> done.accept(new GroupReply.Done<>(entries)));
+        GroupReply<List<LogEntry>> reply =
+                calls.submit(captured.head().groupId(), start).join();
+        return reply instanceof GroupReply.Done<List<LogEntry>> read ? read.value() : List.of();
     }
 
     @Override
     public void fence(FenceRequest request, StreamObserver<ChangeGroupResponse> client) {
-        RecoveryFence fence;
-        try {
-            fence = new RecoveryFence(request.getVersion(), GroupMessages.members(request.getLostHostsList()));
-        } catch (IllegalArgumentException e) {
-            calls.reject(client, e.getMessage());
-            return;
-        }
-        EntryId saved = new EntryId(request.getSavedTerm(), request.getSavedIndex());
-        change(request, client, (core, done) -> core.backups().fence(request.getGroup(), fence, saved, done));
+        calls.parse(client, () -> new RecoveryFence(request.getVersion(), members(request.getLostHostsList())))
+                .ifPresent(fence -> {
+                    EntryId saved = new EntryId(request.getSavedTerm(), request.getSavedIndex());
+                    calls.change(
+                            request,
+                            client,
+                            (core, done) -> core.backups().fence(request.getGroup(), fence, saved, done));
+                });
     }
 
     @Override
     public void unfenceCatalog(UnfenceCatalogRequest request, StreamObserver<ChangeGroupResponse> client) {
-        List<Member> hosts;
-        try {
-            hosts = GroupMessages.members(request.getHostsList());
-        } catch (IllegalArgumentException e) {
-            calls.reject(client, e.getMessage());
-            return;
-        }
-        change(request, client, (core, done) -> core.backups().unfenceCatalog(hosts, done));
-    }
-
-    private void change(
-            Message request,
-            StreamObserver<ChangeGroupResponse> client,
-            BiConsumer<GroupServerCore, Consumer<GroupReply<Void>>> start) {
-        calls.serve(
-                request,
-                client,
-                new Call<>(GroupCatalog.GROUP_ID, true, start),
-                none -> ChangeGroupResponse.getDefaultInstance());
+        calls.parse(client, () -> members(request.getHostsList()))
+                .ifPresent(hosts -> calls.change(
+                        request, client, (core, done) -> core.backups().unfenceCatalog(hosts, done)));
     }
 
     @Override

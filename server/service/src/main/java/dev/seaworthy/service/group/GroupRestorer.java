@@ -10,7 +10,7 @@ import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.application.DurableGroups;
-import dev.seaworthy.service.group.HostCalls.Call;
+import dev.seaworthy.service.group.HostCalls.Start;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
@@ -113,11 +113,8 @@ public final class GroupRestorer {
         if (reserved.isEmpty()) {
             return refused("the disk of host " + calls.nodeId() + " has no space for it");
         }
-        GroupReply<Void> reply = calls.submit(new Call<Void>(
-                        GroupCatalog.GROUP_ID,
-                        true,
-                        (core, done) -> core.backups().restore(target, image, done)))
-                .join();
+        Start<Void> restore = (core, done) -> core.backups().restore(target, image, done);
+        GroupReply<Void> reply = calls.submit(GroupCatalog.GROUP_ID, restore).join();
         reserved.get().release();
         if (reply instanceof GroupReply.Done) {
             LOG.warn("host {} has restored group {} from a backup", calls.nodeId(), target.groupId());
@@ -127,9 +124,9 @@ public final class GroupRestorer {
 
     /** The factory is called on the host's thread, as for a replica. */
     private StateMachine newStateMachine(long groupId) throws IOException {
-        GroupReply<StateMachine> reply = calls.submit(new Call<StateMachine>(
-                        GroupCatalog.GROUP_ID, false, (core, done) -> done.accept(callFactory(groupId))))
-                .join();
+        Start<StateMachine> create = (core, done) -> done.accept(callFactory(groupId));
+        GroupReply<StateMachine> reply =
+                calls.submit(GroupCatalog.GROUP_ID, create).join();
         if (reply instanceof GroupReply.Failed<StateMachine> failed) {
             throw new IOException(failed.message());
         }
@@ -140,14 +137,12 @@ public final class GroupRestorer {
         try {
             return new GroupReply.Done<>(Objects.requireNonNull(inMemory.apply(groupId)));
         } catch (Exception | LinkageError | AssertionError e) {
-            return new GroupReply.Failed<>(
-                    GroupReply.Failure.REFUSED, "the factory of state machines has failed with " + e);
+            return GroupReply.refused("the factory of state machines has failed with " + e);
         }
     }
 
     private static GroupReply<Void> refused(String why) {
-        return new GroupReply.Failed<>(
-                GroupReply.Failure.REFUSED, "nothing was changed, because the backup cannot be loaded: " + why);
+        return GroupReply.refused("nothing was changed, because the backup cannot be loaded: " + why);
     }
 
     /** Ends an upload, and waits for its thread, which writes into the data directory. May be repeated. */

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
-import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.ChangeMembersRequest;
@@ -32,7 +31,6 @@ import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.etcd.machine.AwaitEventsResponse;
-import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.CloseResponse;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.ExecuteResponse;
@@ -43,15 +41,10 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.CatalogCalls;
-import dev.seaworthy.server.group.GroupReply;
-import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.service.group.HostCalls.Call;
-import dev.seaworthy.service.protocol.EventPages;
+import dev.seaworthy.service.group.HostCalls.Start;
+import dev.seaworthy.service.protocol.ApplicationMessages;
 import io.grpc.stub.StreamObserver;
-import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Converts the requests of the service {@code Groups} to calls for the core. Thread-safe. */
 public final class GroupsService extends GroupsGrpc.GroupsImplBase {
@@ -66,53 +59,28 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void open(GroupRequest request, StreamObserver<OpenResponse> client) {
-        calls.serve(
-                request,
-                client,
-                submit(request.getGroup(), Submit.open()),
-                opened -> OpenResponse.newBuilder()
-                        .setHeader(calls.header())
-                        .setSession(opened.reply().clientId())
-                        .setLeader(calls.nodeId())
-                        .build());
+        Call<Submitted> call = submit(request.getGroup(), Submit.open());
+        calls.serve(request, client, call, it -> ApplicationMessages.opened(it, calls.header(), calls.nodeId()));
     }
 
     @Override
     public void execute(GroupExecuteRequest request, StreamObserver<ExecuteResponse> client) {
         ExecuteRequest inner = request.getRequest();
-        parse(
-                        client,
-                        () -> Submit.execute(
-                                        inner.getClusterId(),
-                                        inner.getSession(),
-                                        inner.getSequence(),
-                                        inner.getFirstUnanswered(),
-                                        bounded(inner.getCommand()))
-                                .withVersion(request.getVersion()))
+        calls.parse(client, () -> ApplicationMessages.execute(inner, bounded(inner.getCommand()), request.getVersion()))
                 .ifPresent(
                         command -> calls.serve(request, client, submit(request.getGroup(), command), this::executed));
     }
 
     private ExecuteResponse executed(Submitted executed) {
-        return ExecuteResponse.newBuilder()
-                .setHeader(calls.header())
-                .setOutcome(ExecuteResponse.Outcome.valueOf(executed.status().name()))
-                .setResult(UnsafeByteOperations.unsafeWrap(executed.result()))
-                .setLeader(calls.nodeId())
-                .build();
+        return ApplicationMessages.executed(executed, calls.header(), calls.nodeId());
     }
 
     @Override
     public void close(GroupCloseRequest request, StreamObserver<CloseResponse> client) {
-        CloseRequest inner = request.getRequest();
-        parse(client, () -> new Submit(new SessionCommand.Close(inner.getSession()), inner.getClusterId()))
-                .ifPresent(command -> calls.serve(
-                        request,
-                        client,
-                        submit(request.getGroup(), command),
-                        closed -> CloseResponse.newBuilder()
-                                .setHeader(calls.header())
-                                .build()));
+        CloseResponse response =
+                CloseResponse.newBuilder().setHeader(calls.header()).build();
+        calls.parse(client, () -> submit(request.getGroup(), ApplicationMessages.close(request.getRequest())))
+                .ifPresent(call -> calls.serve(request, client, call, closed -> response));
     }
 
     private static Call<Submitted> submit(long groupId, Submit command) {
@@ -127,34 +95,33 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
             calls.reject(client, "a host takes no min_index: omit it, and read linearizably");
             return;
         }
-        parse(client, () -> new ApplicationRequest.Query(bounded(inner.getQuery()), inner.getSerializable()))
-                .ifPresent(query -> calls.serve(
-                        request,
-                        client,
-                        new Call<byte[]>(
-                                groupId,
-                                false,
-                                (core, done) -> core.applications().query(groupId, query, done)),
-                        result -> GroupQueryResponse.newBuilder()
-                                .setNode(calls.nodeId())
-                                .setLeader(calls.leaderId(groupId))
-                                .setResult(UnsafeByteOperations.unsafeWrap(result))
-                                .build()));
+        calls.parse(client, () -> new ApplicationRequest.Query(bounded(inner.getQuery()), inner.getSerializable()))
+                .map(query -> new Call<byte[]>(
+                        groupId, false, (core, done) -> core.applications().query(groupId, query, done)))
+                .ifPresent(call -> calls.serve(request, client, call, result -> answer(groupId, result)));
+    }
+
+    private GroupQueryResponse answer(long groupId, byte[] result) {
+        return GroupQueryResponse.newBuilder()
+                .setNode(calls.nodeId())
+                .setLeader(calls.leaderId(groupId))
+                .setResult(UnsafeByteOperations.unsafeWrap(result))
+                .build();
     }
 
     @Override
     public void awaitEvents(GroupEventsRequest request, StreamObserver<AwaitEventsResponse> client) {
         long groupId = request.getGroup();
-        parse(client, () -> EventPages.parse(request.getRequest()))
+        calls.parse(client, () -> ApplicationMessages.awaitEvents(request.getRequest()))
                 .map(poll -> new Call<EventLog.Page>(
                         groupId, false, (core, done) -> core.applications().awaitEvents(groupId, poll, done)))
-                .ifPresent(
-                        call -> calls.serve(request, client, call, page -> EventPages.response(page, calls.header())));
+                .ifPresent(call ->
+                        calls.serve(request, client, call, page -> ApplicationMessages.events(page, calls.header())));
     }
 
     @Override
     public void create(PlaceGroupRequest request, StreamObserver<ChangeGroupResponse> client) {
-        changeCatalog(
+        calls.change(
                 request,
                 client,
                 (core, done) -> core.catalog().create(request.getGroup(), request.getHostsList(), done));
@@ -162,13 +129,13 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void move(PlaceGroupRequest request, StreamObserver<ChangeGroupResponse> client) {
-        changeCatalog(
+        calls.change(
                 request, client, (core, done) -> core.catalog().move(request.getGroup(), request.getHostsList(), done));
     }
 
     @Override
     public void changeMembers(ChangeMembersRequest request, StreamObserver<ChangeGroupResponse> client) {
-        changeCatalog(
+        calls.change(
                 request,
                 client,
                 (core, done) ->
@@ -177,18 +144,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void delete(GroupRequest request, StreamObserver<ChangeGroupResponse> client) {
-        changeCatalog(request, client, (core, done) -> core.catalog().delete(request.getGroup(), done));
-    }
-
-    private void changeCatalog(
-            Message request,
-            StreamObserver<ChangeGroupResponse> client,
-            BiConsumer<GroupServerCore, Consumer<GroupReply<Void>>> change) {
-        calls.serve(
-                request,
-                client,
-                new Call<>(CATALOG, true, change),
-                nothing -> ChangeGroupResponse.getDefaultInstance());
+        calls.change(request, client, (core, done) -> core.catalog().delete(request.getGroup(), done));
     }
 
     @Override
@@ -214,7 +170,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void addHost(AddHostRequest request, StreamObserver<GroupMembersResponse> client) {
-        parse(client, () -> HostPort.parse(request.getPeerAddress()).toString())
+        calls.parse(client, () -> HostPort.parse(request.getPeerAddress()).toString())
                 .ifPresent(address -> changeHosts(
                         request, client, (core, done) -> core.hosts().add(request.getNode(), address, done)));
     }
@@ -230,9 +186,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     }
 
     private void changeHosts(
-            Message request,
-            StreamObserver<GroupMembersResponse> client,
-            BiConsumer<GroupServerCore, Consumer<GroupReply<Configuration>>> change) {
+            Message request, StreamObserver<GroupMembersResponse> client, Start<Configuration> change) {
         calls.serve(request, client, new Call<>(CATALOG, true, change), GroupMessages::hosts);
     }
 
@@ -293,16 +247,6 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
         Call<HostHealth> call =
                 new Call<>(CATALOG, false, (core, done) -> core.replicas().hostStatus(done));
         calls.serve(request, client, call, health -> GroupMessages.status(health, calls.loop(), request));
-    }
-
-    /** Returns the parsed request, or refuses the call. */
-    private <Q> Optional<Q> parse(StreamObserver<?> client, Supplier<Q> parser) {
-        try {
-            return Optional.of(parser.get());
-        } catch (IllegalArgumentException e) {
-            calls.reject(client, e.getMessage());
-            return Optional.empty();
-        }
     }
 
     private static byte[] bounded(ByteString bytes) {

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.etcd.ResponseHeader;
+import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
@@ -24,9 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Carries calls from the client port to the host's thread, and their replies back. Thread-safe.
@@ -44,7 +45,12 @@ public final class HostCalls {
      * @param writes whether it may change the state
      * @param start begins it on the host's thread
      */
-    record Call<T>(long groupId, boolean writes, BiConsumer<GroupServerCore, Consumer<GroupReply<T>>> start) {}
+    record Call<T>(long groupId, boolean writes, Start<T> start) {}
+
+    /** Begins a call, and later passes its reply to the listener, once. */
+    interface Start<T> {
+        void accept(GroupServerCore core, Consumer<GroupReply<T>> done);
+    }
 
     private final RaftHost host;
     private final long clusterId;
@@ -135,18 +141,28 @@ public final class HostCalls {
         ServerCallStreamObserver<R> stream = (ServerCallStreamObserver<R>) client;
         stream.setOnCloseHandler(() -> ended.complete(null));
         stream.setOnCancelHandler(() -> ended.complete(null));
-        CompletableFuture<Void> unused = host.<GroupReply<R>>submit(
-                        call.groupId(),
-                        request.getSerializedSize(),
-                        outcome -> GroupReply.failure(call.groupId(), outcome),
-                        (it, done) -> call.start()
-                                .accept(
-                                        core,
-                                        reply -> done.accept(
-                                                reply instanceof GroupReply.Done<T> value
-                                                        ? charge(call, encode.apply(value.value()), ended)
-                                                        : ((GroupReply.Failed<T>) reply).retyped())))
-                .thenAccept(reply -> respond(client, reply));
+        Function<GroupReply<T>, GroupReply<R>> toResponse = reply -> reply instanceof GroupReply.Done<T> value
+                ? charge(call, encode.apply(value.value()), ended)
+                : ((GroupReply.Failed<T>) reply).retyped();
+        Start<R> start = (core, done) -> call.start().accept(core, reply -> done.accept(toResponse.apply(reply)));
+        CompletableFuture<Void> unused =
+                submit(call.groupId(), request.getSerializedSize(), start).thenAccept(reply -> respond(client, reply));
+    }
+
+    /** Serves a change of the catalog that has no value. */
+    void change(Message request, StreamObserver<ChangeGroupResponse> client, Start<Void> start) {
+        Call<Void> call = new Call<>(GroupCatalog.GROUP_ID, true, start);
+        serve(request, client, call, none -> ChangeGroupResponse.getDefaultInstance());
+    }
+
+    /** Returns the parsed request, or refuses the call. */
+    <Q> Optional<Q> parse(StreamObserver<?> client, Supplier<Q> parser) {
+        try {
+            return Optional.of(parser.get());
+        } catch (IllegalArgumentException e) {
+            reject(client, e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private <R extends Message> GroupReply<R> charge(Call<?> call, R response, CompletableFuture<Void> ended) {
@@ -175,12 +191,16 @@ public final class HostCalls {
     }
 
     /** Runs a call whose reply is not a single response. The future completes on a thread that must not block. */
-    <T> CompletableFuture<GroupReply<T>> submit(Call<T> call) {
+    <T> CompletableFuture<GroupReply<T>> submit(long groupId, Start<T> start) {
+        return submit(groupId, 0, start);
+    }
+
+    private <T> CompletableFuture<GroupReply<T>> submit(long groupId, int bytes, Start<T> start) {
         return host.submit(
-                call.groupId(),
-                0,
-                outcome -> GroupReply.failure(call.groupId(), outcome),
-                (it, done) -> call.start().accept(core, done));
+                groupId,
+                bytes,
+                outcome -> GroupReply.failure(groupId, outcome),
+                (it, done) -> start.accept(core, done));
     }
 
     /** Runs a task on the host's thread, unless the host has stopped. */

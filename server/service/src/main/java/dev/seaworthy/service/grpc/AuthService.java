@@ -1,5 +1,6 @@
 package dev.seaworthy.service.grpc;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.etcd.AuthDisableRequest;
 import dev.seaworthy.etcd.AuthDisableResponse;
@@ -38,12 +39,14 @@ import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.AuthenticateResponse;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.FromEtcd;
 import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.stub.StreamObserver;
+import java.util.function.Supplier;
 
 /** etcd's Auth service: users, their roles, and what these permit. */
 final class AuthService extends AuthGrpc.AuthImplBase {
@@ -55,11 +58,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Authenticate(request.getName(), request.getPassword()),
-                (token, header) -> AuthenticateResponse.newBuilder()
+        calls.of(request, client, () -> new AuthRequest.Authenticate(request.getName(), request.getPassword()))
+                .serve((token, header) -> AuthenticateResponse.newBuilder()
                         .setHeader(header)
                         .setToken(token.text())
                         .build());
@@ -67,11 +67,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> client) {
-        calls.serve(
-                request,
-                client,
-                AuthRequest.GetAuthStatus::new,
-                (status, header) -> AuthStatusResponse.newBuilder()
+        calls.of(request, client, AuthRequest.GetAuthStatus::new)
+                .serve((status, header) -> AuthStatusResponse.newBuilder()
                         .setHeader(header)
                         .setEnabled(status.enabled())
                         .setAuthRevision(status.revision())
@@ -80,32 +77,17 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void authEnable(AuthEnableRequest request, StreamObserver<AuthEnableResponse> client) {
-        calls.serve(
-                request,
-                client,
-                AuthRequest.Enable::new,
-                (none, header) ->
-                        AuthEnableResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, AuthRequest.Enable::new).acknowledge(AuthEnableResponse.getDefaultInstance());
     }
 
     @Override
     public void authDisable(AuthDisableRequest request, StreamObserver<AuthDisableResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Change(new AuthCommand.Disable()),
-                (none, header) ->
-                        AuthDisableResponse.newBuilder().setHeader(header).build());
+        change(request, client, AuthCommand.Disable::new).acknowledge(AuthDisableResponse.getDefaultInstance());
     }
 
     @Override
     public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> addUser(request),
-                (none, header) ->
-                        AuthUserAddResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, () -> addUser(request)).acknowledge(AuthUserAddResponse.getDefaultInstance());
     }
 
     private static AuthRequest.AddUser addUser(AuthUserAddRequest request) {
@@ -119,55 +101,32 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     @Override
     public void userChangePassword(
             AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.ChangePassword(
-                        request.getName(), Passwords.of(request.getPassword(), request.getHashedPassword())),
-                (none, header) -> AuthUserChangePasswordResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        Supplier<Request<Void>> change = () -> new AuthRequest.ChangePassword(
+                request.getName(), Passwords.of(request.getPassword(), request.getHashedPassword()));
+        calls.of(request, client, change).acknowledge(AuthUserChangePasswordResponse.getDefaultInstance());
     }
 
     @Override
     public void userDelete(AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Change(new AuthCommand.DeleteUser(request.getName())),
-                (none, header) ->
-                        AuthUserDeleteResponse.newBuilder().setHeader(header).build());
+        change(request, client, () -> new AuthCommand.DeleteUser(request.getName()))
+                .acknowledge(AuthUserDeleteResponse.getDefaultInstance());
     }
 
     @Override
     public void userGrantRole(AuthUserGrantRoleRequest request, StreamObserver<AuthUserGrantRoleResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Change(new AuthCommand.GrantRole(request.getUser(), request.getRole())),
-                (none, header) ->
-                        AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
+        change(request, client, () -> new AuthCommand.GrantRole(request.getUser(), request.getRole()))
+                .acknowledge(AuthUserGrantRoleResponse.getDefaultInstance());
     }
 
     @Override
     public void userRevokeRole(AuthUserRevokeRoleRequest request, StreamObserver<AuthUserRevokeRoleResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Change(new AuthCommand.RevokeRole(request.getName(), request.getRole())),
-                (none, header) -> AuthUserRevokeRoleResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        change(request, client, () -> new AuthCommand.RevokeRole(request.getName(), request.getRole()))
+                .acknowledge(AuthUserRevokeRoleResponse.getDefaultInstance());
     }
 
     @Override
     public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> addRole(request),
-                (none, header) ->
-                        AuthRoleAddResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, () -> addRole(request)).acknowledge(AuthRoleAddResponse.getDefaultInstance());
     }
 
     private static AuthRequest.Change addRole(AuthRoleAddRequest request) {
@@ -179,24 +138,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void roleDelete(AuthRoleDeleteRequest request, StreamObserver<AuthRoleDeleteResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Change(new AuthCommand.DeleteRole(request.getRole())),
-                (none, header) ->
-                        AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
+        change(request, client, () -> new AuthCommand.DeleteRole(request.getRole()))
+                .acknowledge(AuthRoleDeleteResponse.getDefaultInstance());
     }
 
     @Override
     public void roleGrantPermission(
             AuthRoleGrantPermissionRequest request, StreamObserver<AuthRoleGrantPermissionResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> grantPermission(request),
-                (none, header) -> AuthRoleGrantPermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        calls.of(request, client, () -> grantPermission(request))
+                .acknowledge(AuthRoleGrantPermissionResponse.getDefaultInstance());
     }
 
     private static AuthRequest.Change grantPermission(AuthRoleGrantPermissionRequest request) {
@@ -210,23 +160,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     @Override
     public void roleRevokePermission(
             AuthRoleRevokePermissionRequest request, StreamObserver<AuthRoleRevokePermissionResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.Change(new AuthCommand.RevokePermission(
-                        request.getRole(), FromEtcd.permitted(request.getKey(), request.getRangeEnd()))),
-                (none, header) -> AuthRoleRevokePermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        Supplier<AuthCommand> revoke = () -> new AuthCommand.RevokePermission(
+                request.getRole(), FromEtcd.permitted(request.getKey(), request.getRangeEnd()));
+        change(request, client, revoke).acknowledge(AuthRoleRevokePermissionResponse.getDefaultInstance());
     }
 
     @Override
     public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.GetUser(request.getName()),
-                (roles, header) -> AuthUserGetResponse.newBuilder()
+        calls.of(request, client, () -> new AuthRequest.GetUser(request.getName()))
+                .serve((roles, header) -> AuthUserGetResponse.newBuilder()
                         .setHeader(header)
                         .addAllRoles(roles)
                         .build());
@@ -234,11 +176,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> client) {
-        calls.serve(
-                request,
-                client,
-                AuthRequest.ListUsers::new,
-                (users, header) -> AuthUserListResponse.newBuilder()
+        calls.of(request, client, AuthRequest.ListUsers::new)
+                .serve((users, header) -> AuthUserListResponse.newBuilder()
                         .setHeader(header)
                         .addAllUsers(users)
                         .build());
@@ -246,11 +185,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new AuthRequest.GetRole(request.getRole()),
-                (permissions, header) -> AuthRoleGetResponse.newBuilder()
+        calls.of(request, client, () -> new AuthRequest.GetRole(request.getRole()))
+                .serve((permissions, header) -> AuthRoleGetResponse.newBuilder()
                         .setHeader(header)
                         .addAllPerm(permissions.stream().map(ToEtcd::permission).toList())
                         .build());
@@ -258,13 +194,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> client) {
-        calls.serve(
-                request,
-                client,
-                AuthRequest.ListRoles::new,
-                (roles, header) -> AuthRoleListResponse.newBuilder()
+        calls.of(request, client, AuthRequest.ListRoles::new)
+                .serve((roles, header) -> AuthRoleListResponse.newBuilder()
                         .setHeader(header)
                         .addAllRoles(roles)
                         .build());
+    }
+
+    private <M extends Message> UnaryCalls.Unary<Void, M> change(
+            Message request, StreamObserver<M> client, Supplier<AuthCommand> command) {
+        return calls.of(request, client, () -> new AuthRequest.Change(command.get()));
     }
 }

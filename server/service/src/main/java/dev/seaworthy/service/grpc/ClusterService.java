@@ -14,9 +14,11 @@ import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.etcd.MemberUpdateResponse;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.service.call.UnaryCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** etcd's Cluster service: lists the members with their addresses, and changes the membership. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
@@ -28,11 +30,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new MemberRequest.ListMembers(!request.getLinearizable()),
-                (list, header) -> MemberListResponse.newBuilder()
+        calls.of(request, client, () -> new MemberRequest.ListMembers(!request.getLinearizable()))
+                .serve((list, header) -> MemberListResponse.newBuilder()
                         .setHeader(header)
                         .addAllMembers(members(list))
                         .build());
@@ -40,11 +39,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new MemberRequest.Add(request.getPeerURLsList(), request.getIsLearner()),
-                (list, header) -> MemberAddResponse.newBuilder()
+        calls.of(request, client, () -> new MemberRequest.Add(request.getPeerURLsList(), request.getIsLearner()))
+                .serve((list, header) -> MemberAddResponse.newBuilder()
                         .setHeader(header)
                         .setMember(added(list))
                         .addAllMembers(members(list))
@@ -53,11 +49,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberRemove(MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new MemberRequest.Remove(request.getID()),
-                (list, header) -> MemberRemoveResponse.newBuilder()
+        calls.of(request, client, () -> new MemberRequest.Remove(request.getID()))
+                .serve((list, header) -> MemberRemoveResponse.newBuilder()
                         .setHeader(header)
                         .addAllMembers(members(list))
                         .build());
@@ -65,17 +58,12 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberUpdate(MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> request.getDiskID() == 0
-                        ? new MemberRequest.Update(
-                                request.getID(),
-                                request.getName(),
-                                request.getPeerURLsList(),
-                                request.getClientURLsList())
-                        : new MemberRequest.Rebind(request.getID(), request.getDiskID()),
-                (list, header) -> MemberUpdateResponse.newBuilder()
+        Supplier<Request<MemberList>> change = () -> request.getDiskID() == 0
+                ? new MemberRequest.Update(
+                        request.getID(), request.getName(), request.getPeerURLsList(), request.getClientURLsList())
+                : new MemberRequest.Rebind(request.getID(), request.getDiskID());
+        calls.of(request, client, change)
+                .serve((list, header) -> MemberUpdateResponse.newBuilder()
                         .setHeader(header)
                         .addAllMembers(members(list))
                         .build());
@@ -83,11 +71,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberPromote(MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new MemberRequest.Promote(request.getID(), request.getReplaces()),
-                (list, header) -> MemberPromoteResponse.newBuilder()
+        calls.of(request, client, () -> new MemberRequest.Promote(request.getID(), request.getReplaces()))
+                .serve((list, header) -> MemberPromoteResponse.newBuilder()
                         .setHeader(header)
                         .addAllMembers(members(list))
                         .build());

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.grpc;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.etcd.election.CampaignRequest;
 import dev.seaworthy.etcd.election.CampaignResponse;
@@ -13,12 +14,14 @@ import dev.seaworthy.etcd.election.ResignRequest;
 import dev.seaworthy.etcd.election.ResignResponse;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.service.call.GrpcCall;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.FromEtcd;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.stub.StreamObserver;
+import java.util.function.Supplier;
 
 /** etcd's Election service. */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
@@ -32,14 +35,12 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LockRequest.Acquire(
-                        FromEtcd.bounded(request, requestBytesMax).getName().toByteArray(),
-                        request.getLease(),
-                        request.getValue().toByteArray()),
-                (entry, header) -> CampaignResponse.newBuilder()
+        Supplier<Request<LockRequest.QueueEntry>> acquire = () -> new LockRequest.Acquire(
+                checked(request).getName().toByteArray(),
+                request.getLease(),
+                request.getValue().toByteArray());
+        calls.of(request, client, acquire)
+                .serve((entry, header) -> CampaignResponse.newBuilder()
                         .setHeader(header)
                         .setLeader(LeaderKey.newBuilder()
                                 .setName(request.getName())
@@ -51,24 +52,18 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LockRequest.Proclaim(
-                        entry(FromEtcd.bounded(request, requestBytesMax).getLeader()),
-                        request.getValue().toByteArray()),
-                (none, header) ->
-                        ProclaimResponse.newBuilder().setHeader(header).build());
+        Supplier<Request<Void>> proclaim = () -> new LockRequest.Proclaim(
+                entry(checked(request).getLeader()), request.getValue().toByteArray());
+        calls.of(request, client, proclaim).acknowledge(ProclaimResponse.getDefaultInstance());
     }
 
     @Override
     public void resign(ResignRequest request, StreamObserver<ResignResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LockRequest.Resign(
-                        entry(FromEtcd.bounded(request, requestBytesMax).getLeader())),
-                (none, header) -> ResignResponse.newBuilder().setHeader(header).build());
+        calls.of(
+                        request,
+                        client,
+                        () -> new LockRequest.Resign(entry(checked(request).getLeader())))
+                .acknowledge(ResignResponse.getDefaultInstance());
     }
 
     private static LockRequest.QueueEntry entry(LeaderKey leader) {
@@ -81,11 +76,11 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void leader(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LockRequest.GetLeader(request.getName().toByteArray()),
-                ToEtcd::leader);
+        calls.of(
+                        request,
+                        client,
+                        () -> new LockRequest.GetLeader(request.getName().toByteArray()))
+                .serve(ToEtcd::leader);
     }
 
     @Override
@@ -95,5 +90,9 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
                 OpenStream.OBSERVE,
                 0,
                 new ObserveStream(call, request.getName().toByteArray(), calls.headers(), client));
+    }
+
+    private <Q extends Message> Q checked(Q request) {
+        return FromEtcd.bounded(request, requestBytesMax);
     }
 }

@@ -52,12 +52,14 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void put(PutRequest request, StreamObserver<PutResponse> client) {
-        calls.serve(request, client, () -> new KvRequest.Write(FromEtcd.put(checked(request))), ToEtcd::put);
+        calls.of(request, client, () -> new KvRequest.Write(FromEtcd.put(checked(request))))
+                .serve(ToEtcd::put);
     }
 
     @Override
     public void deleteRange(DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> client) {
-        calls.serve(request, client, () -> new KvRequest.Write(FromEtcd.delete(checked(request))), ToEtcd::delete);
+        calls.of(request, client, () -> new KvRequest.Write(FromEtcd.delete(checked(request))))
+                .serve(ToEtcd::delete);
     }
 
     @Override
@@ -72,18 +74,14 @@ final class KvService extends KVGrpc.KVImplBase {
         if (transaction.isReadOnly()) {
             ranges.answer(request, client, () -> transaction, FromEtcd.isSerializable(request), ToEtcd::transaction);
         } else {
-            calls.serve(request, client, () -> new KvRequest.Write(transaction), ToEtcd::transaction);
+            calls.of(request, client, () -> new KvRequest.Write(transaction)).serve(ToEtcd::transaction);
         }
     }
 
     @Override
     public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new KvRequest.CompactAt(request.getRevision()),
-                (none, header) ->
-                        CompactionResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, () -> new KvRequest.CompactAt(request.getRevision()))
+                .acknowledge(CompactionResponse.getDefaultInstance());
     }
 
     private <Q extends Message> Q checked(Q request) {

@@ -31,11 +31,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LeaseRequest.Grant(request.getID(), request.getTTL()),
-                (lease, header) -> LeaseGrantResponse.newBuilder()
+        calls.of(request, client, () -> new LeaseRequest.Grant(request.getID(), request.getTTL()))
+                .serve((lease, header) -> LeaseGrantResponse.newBuilder()
                         .setHeader(header)
                         .setID(lease.id())
                         .setTTL(lease.ttlSeconds())
@@ -44,21 +41,14 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseRevoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LeaseRequest.Revoke(request.getID()),
-                (none, header) ->
-                        LeaseRevokeResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, () -> new LeaseRequest.Revoke(request.getID()))
+                .acknowledge(LeaseRevokeResponse.getDefaultInstance());
     }
 
     @Override
     public void seaworthyRenew(SeaworthyRenewRequest request, StreamObserver<SeaworthyRenewResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LeaseRequest.Renew(request.getIDsList()),
-                (ttls, header) -> SeaworthyRenewResponse.newBuilder()
+        calls.of(request, client, () -> new LeaseRequest.Renew(request.getIDsList()))
+                .serve((ttls, header) -> SeaworthyRenewResponse.newBuilder()
                         .setHeader(header)
                         .addAllTTLs(ttls)
                         .build());
@@ -74,11 +64,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseTimeToLive(LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new LeaseRequest.TimeToLive(request.getID(), request.getKeys()),
-                (lease, header) -> timeToLive(lease)
+        calls.of(request, client, () -> new LeaseRequest.TimeToLive(request.getID(), request.getKeys()))
+                .serve((lease, header) -> timeToLive(lease)
                         .setHeader(header)
                         .setID(request.getID())
                         .build());
@@ -95,7 +82,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> client) {
-        calls.serve(request, client, LeaseRequest.ListLeases::new, (ids, header) -> {
+        calls.of(request, client, LeaseRequest.ListLeases::new).serve((ids, header) -> {
             LeaseLeasesResponse.Builder response =
                     LeaseLeasesResponse.newBuilder().setHeader(header);
             ids.forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));

@@ -8,10 +8,13 @@ import dev.seaworthy.etcd.lock.UnlockRequest;
 import dev.seaworthy.etcd.lock.UnlockResponse;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest.Acquire;
+import dev.seaworthy.server.api.LockRequest.QueueEntry;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.protocol.FromEtcd;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.stub.StreamObserver;
+import java.util.function.Supplier;
 
 /** etcd's Lock service. */
 final class LockService extends LockGrpc.LockImplBase {
@@ -25,14 +28,10 @@ final class LockService extends LockGrpc.LockImplBase {
 
     @Override
     public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new Acquire(
-                        FromEtcd.bounded(request, requestBytesMax).getName().toByteArray(),
-                        request.getLease(),
-                        new byte[0]),
-                (entry, header) -> LockResponse.newBuilder()
+        Supplier<Request<QueueEntry>> acquire = () -> new Acquire(
+                FromEtcd.bounded(request, requestBytesMax).getName().toByteArray(), request.getLease(), new byte[0]);
+        calls.of(request, client, acquire)
+                .serve((entry, header) -> LockResponse.newBuilder()
                         .setHeader(header)
                         .setKey(ToEtcd.bytes(entry.key()))
                         .build());
@@ -42,10 +41,7 @@ final class LockService extends LockGrpc.LockImplBase {
     public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> client) {
         DeleteRangeRequest delete =
                 DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
-        calls.serve(
-                request,
-                client,
-                () -> new KvRequest.Write(FromEtcd.delete(FromEtcd.bounded(delete, requestBytesMax))),
-                (reply, header) -> UnlockResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, () -> new KvRequest.Write(FromEtcd.delete(FromEtcd.bounded(delete, requestBytesMax))))
+                .acknowledge(UnlockResponse.getDefaultInstance());
     }
 }

@@ -88,11 +88,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotResponse> client) {
-        calls.serve(
-                request,
-                client,
-                MaintenanceRequest.TakeSnapshot::new,
-                (index, header) -> TakeSnapshotResponse.newBuilder()
+        calls.of(request, client, MaintenanceRequest.TakeSnapshot::new)
+                .serve((index, header) -> TakeSnapshotResponse.newBuilder()
                         .setHeader(header)
                         .setIndex(index)
                         .build());
@@ -101,11 +98,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
         UnaryCalls onFiles = new UnaryCalls(calls.headers(), files);
-        calls.submit(
-                request,
-                client,
-                MaintenanceRequest.GetStatus::new,
-                done -> onFiles.offload(client, () -> CallResults.send(client, () -> status(done))));
+        calls.of(request, client, MaintenanceRequest.GetStatus::new)
+                .submit(done -> onFiles.offload(client, () -> CallResults.send(client, () -> status(done))));
     }
 
     private StatusResponse status(Outcome.Done<MaintenanceRequest.MemberStatus> done) {
@@ -159,11 +153,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** Returns the hash of the keys at the latest revision: there is no database file to hash. */
     @Override
     public void hash(HashRequest request, StreamObserver<HashResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> KvRequest.Read.of(new HashAt(0), true),
-                (reply, header) -> HashResponse.newBuilder()
+        calls.of(request, client, () -> KvRequest.Read.of(new HashAt(0), true))
+                .serve((reply, header) -> HashResponse.newBuilder()
                         .setHeader(header)
                         .setHash((int) ((KvReply.HashReply) reply).hash().low())
                         .build());
@@ -172,7 +163,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
         HashAt query = new HashAt(Math.max(0, request.getRevision()));
-        calls.serve(request, client, () -> KvRequest.Read.of(query, true), (reply, header) -> {
+        calls.of(request, client, () -> KvRequest.Read.of(query, true)).serve((reply, header) -> {
             KvReply.HashReply hash = (KvReply.HashReply) reply;
             return HashKVResponse.newBuilder()
                     .setHeader(header)
@@ -185,7 +176,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
-        calls.serve(request, client, MaintenanceRequest.CheckRoot::new, (none, header) -> {
+        calls.of(request, client, MaintenanceRequest.CheckRoot::new).serve((none, header) -> {
             throw ExecutionTracker.notExecuted(EtcdErrors.NO_DOWNGRADE);
         });
     }
@@ -193,7 +184,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
         boolean modifies = request.getAction() != AlarmRequest.AlarmAction.GET;
-        calls.serve(request, client, () -> new MaintenanceRequest.Alarm(modifies), (alarms, header) -> {
+        calls.of(request, client, () -> new MaintenanceRequest.Alarm(modifies)).serve((alarms, header) -> {
             AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(header);
             alarms.corruptNodeIds()
                     .forEach(id -> response.addAlarmsBuilder().setMemberID(id).setAlarm(AlarmType.CORRUPT));
@@ -209,21 +200,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** Does nothing: the store releases unused space by itself. */
     @Override
     public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
-        calls.serve(
-                request,
-                client,
-                MaintenanceRequest.CheckRoot::new,
-                (none, header) ->
-                        DefragmentResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, MaintenanceRequest.CheckRoot::new)
+                .acknowledge(DefragmentResponse.getDefaultInstance());
     }
 
     @Override
     public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new MaintenanceRequest.MoveLeader(request.getTargetID()),
-                (none, header) ->
-                        MoveLeaderResponse.newBuilder().setHeader(header).build());
+        calls.of(request, client, () -> new MaintenanceRequest.MoveLeader(request.getTargetID()))
+                .acknowledge(MoveLeaderResponse.getDefaultInstance());
     }
 }

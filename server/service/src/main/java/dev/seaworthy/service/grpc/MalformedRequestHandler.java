@@ -17,11 +17,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,16 +35,9 @@ public final class MalformedRequestHandler implements ServerInterceptor {
     /** The same service, protected from such requests. */
     public ServerServiceDefinition refusedBy(BindableService service) {
         ServerServiceDefinition plain = service.bindService();
-        List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
-        ServiceDescriptor.Builder descriptor =
-                ServiceDescriptor.newBuilder(plain.getServiceDescriptor().getName());
-        for (ServerMethodDefinition<?, ?> method : plain.getMethods()) {
-            ServerMethodDefinition<?, ?> lenient = lenient(method);
-            methods.add(lenient);
-            descriptor.addMethod(lenient.getMethodDescriptor());
-        }
-        ServerServiceDefinition.Builder lenient = ServerServiceDefinition.builder(descriptor.build());
-        methods.forEach(lenient::addMethod);
+        ServerServiceDefinition.Builder lenient =
+                ServerServiceDefinition.builder(plain.getServiceDescriptor().getName());
+        plain.getMethods().forEach(method -> lenient.addMethod(lenient(method)));
         return ServerInterceptors.intercept(lenient.build(), this);
     }
 

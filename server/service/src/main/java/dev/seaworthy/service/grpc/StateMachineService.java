@@ -1,9 +1,9 @@
 package dev.seaworthy.service.grpc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.StateMachineClient;
-import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.etcd.machine.AwaitEventsRequest;
 import dev.seaworthy.etcd.machine.AwaitEventsResponse;
 import dev.seaworthy.etcd.machine.CloseRequest;
@@ -17,9 +17,10 @@ import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.QueryResponse;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.service.call.UnaryCalls;
+import dev.seaworthy.service.protocol.ApplicationMessages;
 import dev.seaworthy.service.protocol.EtcdErrors;
-import dev.seaworthy.service.protocol.EventPages;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -35,15 +36,8 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
 
     @Override
     public void open(OpenRequest request, StreamObserver<OpenResponse> client) {
-        calls.serve(
-                request,
-                client,
-                ApplicationRequest.Submit::open,
-                (opened, header) -> OpenResponse.newBuilder()
-                        .setHeader(header)
-                        .setSession(opened.reply().clientId())
-                        .setLeader(opened.leaderId())
-                        .build());
+        calls.of(request, client, ApplicationRequest.Submit::open)
+                .serve((opened, header) -> ApplicationMessages.opened(opened, header, opened.leaderId()));
     }
 
     @Override
@@ -57,45 +51,22 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
     }
 
     private void submit(ExecuteRequest request, int version, StreamObserver<ExecuteResponse> client) {
-        Supplier<ApplicationRequest.Submit> command = () -> ApplicationRequest.Submit.execute(
-                        request.getClusterId(),
-                        request.getSession(),
-                        request.getSequence(),
-                        request.getFirstUnanswered(),
-                        bounded(request.getCommand()))
-                .withVersion(version);
-        calls.serve(
-                request,
-                client,
-                () -> validated(command),
-                (executed, header) -> response(executed).setHeader(header).build());
-    }
-
-    private static ExecuteResponse.Builder response(ApplicationRequest.Submitted executed) {
-        return ExecuteResponse.newBuilder()
-                .setOutcome(ExecuteResponse.Outcome.valueOf(executed.status().name()))
-                .setResult(ToEtcd.bytes(executed.result()))
-                .setLeader(executed.leaderId());
+        validated(request, client, () -> ApplicationMessages.execute(request, bounded(request.getCommand()), version))
+                .serve((executed, header) -> ApplicationMessages.executed(executed, header, executed.leaderId()));
     }
 
     @Override
     public void close(CloseRequest request, StreamObserver<CloseResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> validated(() -> new ApplicationRequest.Submit(
-                        new SessionCommand.Close(request.getSession()), request.getClusterId())),
-                (closed, header) -> CloseResponse.newBuilder().setHeader(header).build());
+        validated(request, client, () -> ApplicationMessages.close(request))
+                .acknowledge(CloseResponse.getDefaultInstance());
     }
 
     @Override
     public void query(QueryRequest request, StreamObserver<QueryResponse> client) {
-        calls.serve(
-                request,
-                client,
-                () -> new ApplicationRequest.Query(
-                        bounded(request.getQuery()), request.getSerializable(), request.getMinIndex()),
-                (result, header) -> QueryResponse.newBuilder()
+        Supplier<Request<byte[]>> query = () -> new ApplicationRequest.Query(
+                bounded(request.getQuery()), request.getSerializable(), request.getMinIndex());
+        calls.of(request, client, query)
+                .serve((result, header) -> QueryResponse.newBuilder()
                         .setHeader(header)
                         .setResult(ToEtcd.bytes(result))
                         .build());
@@ -103,15 +74,19 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
 
     @Override
     public void awaitEvents(AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> client) {
-        calls.serve(request, client, () -> validated(() -> EventPages.parse(request)), EventPages::response);
+        validated(request, client, () -> ApplicationMessages.awaitEvents(request))
+                .serve(ApplicationMessages::events);
     }
 
-    private static <Q> Q validated(Supplier<Q> request) {
-        try {
-            return request.get();
-        } catch (IllegalArgumentException e) {
-            throw ExecutionTracker.notExecuted(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
-        }
+    private <R, M extends Message> UnaryCalls.Unary<R, M> validated(
+            Message message, StreamObserver<M> client, Supplier<Request<R>> request) {
+        return calls.of(message, client, () -> {
+            try {
+                return request.get();
+            } catch (IllegalArgumentException e) {
+                throw ExecutionTracker.notExecuted(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+            }
+        });
     }
 
     private static byte[] bounded(ByteString bytes) {

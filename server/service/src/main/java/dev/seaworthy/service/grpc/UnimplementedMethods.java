@@ -1,5 +1,8 @@
 package dev.seaworthy.service.grpc;
 
+import dev.seaworthy.etcd.WatchGrpc;
+import dev.seaworthy.etcd.WatchRequest;
+import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
@@ -7,10 +10,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -34,11 +33,6 @@ public final class UnimplementedMethods extends HandlerRegistry {
 
     /** The refusal for each service; null for one that gRPC itself reports as unknown. */
     private final Function<String, Status> refusals;
-
-    /** For a member that serves the store. */
-    public UnimplementedMethods() {
-        this(Set.of());
-    }
 
     /** @param disabled the names of the store's services, if the member does not offer them */
     public UnimplementedMethods(Set<String> disabled) {
@@ -68,37 +62,12 @@ public final class UnimplementedMethods extends HandlerRegistry {
         if (refusal == null) {
             return null;
         }
-        // Matches any method, whatever it sends and however many messages.
-        MethodDescriptor<byte[], byte[]> any = MethodDescriptor.<byte[], byte[]>newBuilder()
-                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                .setFullMethodName(method)
-                .setRequestMarshaller(Bytes.AS_THEY_ARE)
-                .setResponseMarshaller(Bytes.AS_THEY_ARE)
-                .build();
+        // The type of Watch matches any method, however many messages it sends. None is requested, so none is decoded.
+        MethodDescriptor<WatchRequest, WatchResponse> any =
+                WatchGrpc.getWatchMethod().toBuilder().setFullMethodName(method).build();
         return ServerMethodDefinition.create(any, (call, headers) -> {
             call.close(refusal, new Metadata());
-            return new IgnoringListener();
+            return new ServerCall.Listener<>() {};
         });
-    }
-
-    /** Ignores further messages from the client. */
-    private static final class IgnoringListener extends ServerCall.Listener<byte[]> {}
-
-    private enum Bytes implements MethodDescriptor.Marshaller<byte[]> {
-        AS_THEY_ARE;
-
-        @Override
-        public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream.readAllBytes();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

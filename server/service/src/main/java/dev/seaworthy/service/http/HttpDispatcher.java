@@ -16,12 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sees what a request asks for, and has it answered. Used only by the connection's thread. */
-final class HttpDispatcher {
-    private static final Logger LOG = LoggerFactory.getLogger(HttpDispatcher.class);
+record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attributes) {
 
     static final String WEB_PAGES_REFUSED = "seaworthy: web pages may not call methods";
 
@@ -36,16 +33,6 @@ final class HttpDispatcher {
                     HEADERS.stream().flatMap(name -> Stream.of(name, "grpc-metadata-" + name)))
             .map(AsciiString::of)
             .toList();
-
-    private final Exchange exchange;
-    private final HttpGateway gateway;
-    private final Attributes attributes;
-
-    HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attributes) {
-        this.exchange = exchange;
-        this.gateway = gateway;
-        this.attributes = attributes;
-    }
 
     /** Whether a request calls a method that takes a stream of messages. */
     boolean takesStream(HttpRequest request) {
@@ -121,33 +108,19 @@ final class HttpDispatcher {
             text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many pages are asked for at once");
             return;
         }
-        String uri = request.uri();
-        CompletionStage<OpsResponse> unused = gateway.pages()
-                .answer(uri, request.headers().get(HttpHeaderNames.ACCEPT, ""))
-                .whenComplete((reply, failure) -> {
-                    if (failure != null) {
-                        LOG.error("{} could not be answered", uri, failure);
-                    }
-                    exchange.execute(() -> page(reply));
-                });
+        CompletionStage<Void> unused = gateway.pages()
+                .answer(request.uri(), request.headers().get(HttpHeaderNames.ACCEPT, ""))
+                .thenAcceptAsync(this::page, exchange::execute);
     }
 
     private void page(OpsResponse reply) {
         Exchange.DeliveryListener done = taken -> gateway.pagesAtOnce().release();
-        if (reply == null) {
-            exchange.answer(HttpResponseStatus.INTERNAL_SERVER_ERROR, TEXT, bytes("see the log of the node"), done);
-            return;
-        }
         ByteBuf content = Unpooled.wrappedBuffer(reply.body());
         exchange.answer(HttpResponseStatus.valueOf(reply.status()), reply.type(), content, done);
     }
 
-    private static ByteBuf bytes(String text) {
-        return Unpooled.copiedBuffer(text + "\n", StandardCharsets.UTF_8);
-    }
-
     void text(HttpResponseStatus status, String text) {
-        exchange.answer(status, TEXT, bytes(text), taken -> {});
+        exchange.answer(status, TEXT, Unpooled.copiedBuffer(text + "\n", StandardCharsets.UTF_8), taken -> {});
     }
 
     private void fail(Status failure) {

@@ -20,17 +20,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>gRPC does not flush the headers of a unary call, and does not end one without a message. The methods that can have
  * such responses are therefore registered as server-streaming, which is the same on the wire. Thread-safe.
  */
-public final class IncrementalGrpc implements IncrementalResponse.Factory {
+public record IncrementalGrpc(Http2ConnectionHandler grpc, Channel channel) implements IncrementalResponse.Factory {
     private static final String RANGE = KVGrpc.getRangeMethod().getFullMethodName();
     private static final String TXN = KVGrpc.getTxnMethod().getFullMethodName();
-
-    private final Http2ConnectionHandler grpc;
-    private final Channel channel;
-
-    IncrementalGrpc(Http2ConnectionHandler grpc, Channel channel) {
-        this.grpc = grpc;
-        this.channel = channel;
-    }
 
     /** Whether this is a unary method whose response may be incremental. */
     public static boolean supports(MethodDescriptor<?, ?> method) {

@@ -5,8 +5,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -17,22 +17,12 @@ import java.util.function.Function;
 final class IncrementalJson implements IncrementalResponse {
     private final Function<ByteBuf, CompletableFuture<Void>> client;
     private final JsonGenerator json;
-    private ByteBuf encoded = Unpooled.buffer();
+    private final ByteArrayOutputStream encoded = new ByteArrayOutputStream();
 
     /** @param client sends a part of the text */
     IncrementalJson(Function<ByteBuf, CompletableFuture<Void>> client) {
         this.client = client;
-        json = GatewayJson.generator(new OutputStream() {
-            @Override
-            public void write(int octet) {
-                encoded.writeByte(octet);
-            }
-
-            @Override
-            public void write(byte[] bytes, int offset, int length) {
-                encoded.writeBytes(bytes, offset, length);
-            }
-        });
+        json = GatewayJson.generator(encoded);
         write(JsonGenerator::writeStartObject);
     }
 
@@ -87,8 +77,8 @@ final class IncrementalJson implements IncrementalResponse {
     @Override
     public CompletableFuture<Void> flush() {
         write(JsonGenerator::flush);
-        ByteBuf part = encoded;
-        encoded = Unpooled.buffer();
+        ByteBuf part = Unpooled.wrappedBuffer(encoded.toByteArray());
+        encoded.reset();
         return client.apply(part);
     }
 

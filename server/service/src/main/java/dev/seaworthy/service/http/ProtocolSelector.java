@@ -28,24 +28,16 @@ import javax.net.ssl.SSLSession;
 /**
  * Decides for each connection whether HTTP/2 or HTTP/1.1 is spoken on it: with TLS, by the protocol agreed in the
  * handshake, otherwise by the first bytes. A connection of HTTP/2 is handed to gRPC, behind {@link Http2Requests}.
+ *
+ * @param filters complete the attributes of connections for JSON and pages, as gRPC's do for its calls
  */
-final class ProtocolSelector implements InternalProtocolNegotiator.ProtocolNegotiator {
+record ProtocolSelector(HttpGateway gateway, Optional<SslContext> tls, List<ServerTransportFilter> filters)
+        implements InternalProtocolNegotiator.ProtocolNegotiator {
     /** How the first bytes of HTTP/2 differ from any request of HTTP/1.1. */
     private static final byte[] PREFACE = {'P', 'R', 'I'};
 
     /** HTTP/1.1 has no pings, so TCP has to notice clients that have vanished. */
     private static final int PING_SECONDS = 20;
-
-    private final HttpGateway gateway;
-    private final Optional<SslContext> tls;
-    private final List<ServerTransportFilter> filters;
-
-    /** @param filters complete the attributes of connections for JSON and pages, as gRPC's do for its calls */
-    ProtocolSelector(HttpGateway gateway, Optional<SslContext> tls, List<ServerTransportFilter> filters) {
-        this.gateway = gateway;
-        this.tls = tls;
-        this.filters = filters;
-    }
 
     @Override
     public AsciiString scheme() {

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Verifies that both clusters have the same users, roles and permissions. Their changes have no revisions and are not
@@ -90,19 +90,11 @@ final class AuthComparison {
     }
 
     private static Map<String, Set<?>> permissions(AuthState auth) {
-        Map<String, Set<?>> byRole = new TreeMap<>();
-        for (Role role : auth.roles()) {
-            byRole.put(role.name(), Set.copyOf(role.permissions()));
-        }
-        return byRole;
+        return auth.roles().stream().collect(Collectors.toMap(Role::name, role -> Set.copyOf(role.permissions())));
     }
 
     private static Map<String, Set<?>> grants(AuthState auth) {
-        Map<String, Set<?>> byUser = new TreeMap<>();
-        for (User user : auth.users()) {
-            byUser.put(user.name(), Set.copyOf(user.roles()));
-        }
-        return byUser;
+        return auth.users().stream().collect(Collectors.toMap(User::name, user -> Set.copyOf(user.roles())));
     }
 
     private static void addDifferences(

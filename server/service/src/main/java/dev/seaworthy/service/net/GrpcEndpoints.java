@@ -2,6 +2,7 @@ package dev.seaworthy.service.net;
 
 import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.client.LoginInterceptor;
+import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Sockets;
@@ -19,13 +20,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates the servers and gRPC channels for clients, with TLS on both sides or in plaintext. */
 public final class GrpcEndpoints {
-    /** The largest response, as in etcd's own client. A range can be as large as the store. */
-    private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
 
     private static final int GREETING_SECONDS = 5;
     private static final int PING_SECONDS = 20;
-    /** The shortest time that gRPC allows; etcd accepts pings every 5 s, members every second. */
-    private static final int CLIENT_PING_SECONDS = 10;
 
     private static final int IDLE_MINUTES = 10;
 
@@ -76,13 +73,8 @@ public final class GrpcEndpoints {
     /** @param tls null for plaintext */
     private static NettyChannelBuilder channelTo(HostPort address, SslContext tls) {
         GrpcProviders.registerMissing();
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port())
-                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
-                // Otherwise a connection that has gone silent would be noticed after a quarter of an hour or more.
-                .keepAliveTime(CLIENT_PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(CLIENT_PING_SECONDS, TimeUnit.SECONDS);
-        // gRPC must not silently repeat a call that may have been executed.
-        builder.disableRetry();
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port());
+        MemberChannel.configure(builder);
         return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
     }
 

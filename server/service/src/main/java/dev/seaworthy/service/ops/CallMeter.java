@@ -63,10 +63,15 @@ final class CallMeter implements ServerInterceptor {
     private final Map<String, Method> methods = new HashMap<>();
     private final Map<Method, Points> points = new ConcurrentHashMap<>();
 
-    CallMeter(List<ServiceDescriptor> services, Counter started, Histogram seconds, Counter handled) {
-        allStarted = started;
-        allSeconds = seconds;
-        allHandled = handled;
+    CallMeter(List<ServiceDescriptor> services, Meters meters) {
+        String[] labels = {"grpc_type", "grpc_service", "grpc_method"};
+        String[] andCode = {"grpc_type", "grpc_service", "grpc_method", "grpc_code"};
+        allStarted = meters.counter("grpc_server_started_total", "Calls started.", labels);
+        allSeconds = meters.latencies(
+                "grpc_server_handling_seconds",
+                "Duration of calls from start to end, including the time spent waiting for a leader.",
+                labels);
+        allHandled = meters.counter("grpc_server_handled_total", "Completed calls, by status code.", andCode);
         for (ServiceDescriptor service : services) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {
                 String type = method.getType().name().toLowerCase(Locale.ROOT).replace("_streaming", "_stream");

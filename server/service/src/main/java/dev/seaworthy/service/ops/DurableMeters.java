@@ -1,9 +1,16 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.durable.DurableObserver;
+import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.NoSpaceException;
+import dev.seaworthy.node.transport.Complaints;
 import io.prometheus.metrics.core.metrics.Counter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The metrics of a durable state machine. Thread-safe. */
+/** Passes the events of durable state machines on to the log and the metrics. Thread-safe. */
 public final class DurableMeters {
+    private static final Logger LOG = LoggerFactory.getLogger(DurableMeters.class);
     private final Counter transactions;
     private final Counter commands;
     private final Counter checkpoints;
@@ -36,36 +43,71 @@ public final class DurableMeters {
                 () -> syncedIndex);
     }
 
-    /** Records a committed batch. */
-    public void recordTransaction(int commandCount) {
-        transactions.inc();
-        commands.inc(commandCount);
+    /**
+     * Returns the observer for one replica.
+     *
+     * @param subject names the replica in the log
+     * @param onHalt what a fatal failure means, and its remedy
+     */
+    public DurableObserver observer(String subject, String onHalt) {
+        Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
+        return new DurableObserver() {
+            @Override
+            public void onCommitted(long index, int commandCount) {
+                transactions.inc();
+                commands.inc(commandCount);
+            }
+
+            @Override
+            public void onSynced(long index) {
+                syncedIndex = index;
+            }
+
+            @Override
+            public void onCheckpoint(Manifest manifest) {
+                checkpoints.inc();
+                log(subject, "has written", manifest);
+            }
+
+            @Override
+            public void onFetching(Manifest manifest) {
+                log(subject, "fetches", manifest);
+            }
+
+            @Override
+            public void onBlock(int bytes, boolean reused) {
+                (reused ? reusedBytes : receivedBytes).inc(bytes);
+            }
+
+            @Override
+            public void onInstalled(Manifest manifest) {
+                installations.inc();
+                syncedIndex = manifest.lastCommand();
+                log(subject, "has installed", manifest);
+            }
+
+            @Override
+            public void onFailure(String action, Throwable cause, boolean fatal) {
+                failures.inc();
+                String message = subject + ": the durable state machine failed while " + action;
+                if (fatal) {
+                    LOG.error("{}. {}", message, onHalt, cause);
+                } else if (cause instanceof NoSpaceException) {
+                    warnings.say(action, subject + ": " + cause.getMessage(), LOG::warn);
+                } else {
+                    // Clients can make queries fail at any rate.
+                    warnings.say(action + cause.getClass().getName(), message, line -> LOG.warn(line, cause));
+                }
+            }
+        };
     }
 
-    /** Records that the database is durable up to a log index. */
-    public void recordSync(long index) {
-        syncedIndex = index;
-    }
-
-    /** Records a complete checkpoint of this member. */
-    public void recordCheckpoint() {
-        checkpoints.inc();
-    }
-
-    /** Records a block of a checkpoint that is being fetched. */
-    public void recordBlock(int bytes, boolean reused) {
-        (reused ? reusedBytes : receivedBytes).inc(bytes);
-    }
-
-    /** Records that a checkpoint up to a log index has replaced the database. */
-    public void recordInstallation(long index) {
-        installations.inc();
-
-        syncedIndex = index;
-    }
-
-    /** Records a failed job. */
-    public void recordFailure() {
-        failures.inc();
+    private static void log(String subject, String action, Manifest manifest) {
+        LOG.info(
+                "{} {} a checkpoint of {} bytes, up to entry {}",
+                subject,
+                action,
+                manifest.bytes(),
+                manifest.coveredIndex());
     }
 }

@@ -2,18 +2,27 @@ package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.server.group.GroupReply;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The metrics of a host of many groups. Their number does not depend on that of the groups. Thread-safe. */
 public final class HostMetrics {
     /** What {@link Meters} records beyond these concerns a single replica or the store. */
     private static final Pattern OF_HOSTS = Pattern.compile("grpc_server_.*|seaworthy_(host_.*|certificate_.*"
             + "|client_connections.*|refused_connections|durable_(?!synced_index).*)");
+
+    private static final long STATUS_MILLIS = 2_000;
+    private static final String CONTENTS = "there are /livez, /readyz, /health and /metrics\n";
 
     private final Meters meters;
     private final Counter requests;
@@ -29,6 +38,20 @@ public final class HostMetrics {
         for (GroupReply.Failure failure : GroupReply.Failure.values()) {
             requests.initLabelValues(label(failure));
         }
+    }
+
+    /** Returns the pages of a running host, which a client port can serve. */
+    public OpsPages<HostHealth> pages(RaftHost host) {
+        OpsResponse lacking = OpsResponse.text(OpsResponse.NOT_FOUND, "hosts lack this check\n");
+        Map<String, OpsResponse> lackingChecks = Stream.concat(
+                        Stream.of(Health.LINEARIZABLE_READ), Health.OPTIONAL.stream())
+                .filter(check -> !check.equals(Health.DATA_CORRUPTION))
+                .distinct()
+                .collect(Collectors.toMap(check -> "/readyz/" + check, check -> lacking));
+        OpsPages<HostHealth> pages = new OpsPages<>(host.self().nodeId(), this::snapshot, lackingChecks, CONTENTS);
+        pages.onStarted(new HealthProbes.Subject<>(
+                () -> host.health().exceptionally(refused -> null), STATUS_MILLIS, Health::ofHost, Optional.empty()));
+        return pages;
     }
 
     private static String label(GroupReply.Failure failure) {
@@ -47,7 +70,7 @@ public final class HostMetrics {
     }
 
     /** @param health null if the host does not answer; the metrics of its groups are then omitted */
-    List<MetricSnapshot> snapshot(HostHealth health) {
+    private List<MetricSnapshot> snapshot(HostHealth health) {
         HostStatus now = health == null ? null : health.status();
         MetricBuilder metrics = new MetricBuilder()
                 .gauge(

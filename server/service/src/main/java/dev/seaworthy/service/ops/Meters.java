@@ -2,9 +2,9 @@ package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReplicaObserver;
-import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.KvReply.LeaseReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.node.transport.PeerObserver;
@@ -18,9 +18,12 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -41,6 +44,12 @@ public final class Meters {
     private static final double FIRST_APPLY_SECONDS = 0.000_001;
 
     private static final int APPLY_BUCKETS = 12;
+
+    /**
+     * Refusals that pass when there is a new leader. The request is then sent to that leader, so it has not failed yet.
+     */
+    private static final Set<Reason> NO_LEADER =
+            EnumSet.of(Reason.NOT_LEADER, Reason.NO_LEADER, Reason.TRANSFERRING, Reason.TERM_NOT_COMMITTED);
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Histogram syncs = latencies(
@@ -196,16 +205,16 @@ public final class Meters {
         };
     }
 
-    /** Observes a store. */
-    public StateMachine store(StateMachine store) {
-        return new MeteredStateMachine(store, applies::observe);
+    /** Takes the nanoseconds in which a store has applied a command. */
+    public LongConsumer applies() {
+        return nanos -> applies.observe(nanos / NANOS);
     }
 
     /** Records the outcome of a proposal. */
     public void recordProposal(ProposalOutcome outcome, long nanos) {
         if (outcome instanceof ProposalOutcome.Committed) {
             proposals.observe(nanos / NANOS);
-        } else if (!(outcome instanceof ProposalOutcome.Refused refused) || !NoLeaderErrors.matches(refused.reason())) {
+        } else if (!(outcome instanceof ProposalOutcome.Refused refused) || !NO_LEADER.contains(refused.reason())) {
             proposalsFailed.inc();
         }
     }
@@ -244,20 +253,7 @@ public final class Meters {
 
     /** Observes calls to these services. May be called only once. */
     public ServerInterceptor calls(List<ServiceDescriptor> services) {
-        String[] method = {"grpc_type", "grpc_service", "grpc_method"};
-        String[] andCode = {"grpc_type", "grpc_service", "grpc_method", "grpc_code"};
-        return new CallMeter(
-                services,
-                counter("grpc_server_started_total", "Calls started.", method),
-                Histogram.builder()
-                        .name("grpc_server_handling_seconds")
-                        .help("Duration of calls from start to end, including the time spent waiting for a leader.")
-                        .labelNames(method)
-                        .classicExponentialUpperBounds(FIRST_SECONDS, 2, BUCKETS)
-                        .classicOnly()
-                        .withoutExemplars()
-                        .register(registry),
-                counter("grpc_server_handled_total", "Completed calls, by status code.", andCode));
+        return new CallMeter(services, this);
     }
 
     /** Reports connections that fail in their handshake. */

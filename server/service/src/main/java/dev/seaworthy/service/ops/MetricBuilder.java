@@ -40,23 +40,32 @@ final class MetricBuilder {
     }
 
     /**
-     * Adds one gauge per item, distinguished by a label. If several items have the same label, such as two disks of one
-     * node, the largest value counts.
+     * Returns what adds gauges with one value per item, distinguished by a label. If several items have the same label,
+     * such as two disks of one node, the largest value counts.
      */
-    <T> MetricBuilder gauges(Named<T> named, List<T> things, ToLongFunction<T> value) {
-        TreeMap<String, Long> values = new TreeMap<>();
-        for (T thing : things) {
-            values.merge(named.value().apply(thing), value.applyAsLong(thing), Math::max);
-        }
-        GaugeSnapshot.Builder family =
-                GaugeSnapshot.builder().name(named.name()).help(named.help());
-        values.forEach((label, it) -> family.dataPoint(point(Labels.of(named.label(), label), (double) it)));
-        all.add(family.build());
-        return this;
+    <T> Labelled<T> by(String label, List<T> things, Function<T, String> labelOf) {
+        return (name, help, value) -> {
+            TreeMap<String, Long> values = new TreeMap<>();
+            for (T thing : things) {
+                values.merge(labelOf.apply(thing), value.applyAsLong(thing), Math::max);
+            }
+            GaugeSnapshot.Builder family = GaugeSnapshot.builder().name(name).help(help);
+            values.forEach((text, it) -> family.dataPoint(point(Labels.of(label, text), (double) it)));
+            all.add(family.build());
+        };
     }
 
-    /** The name, help text and label of a metric family, and the function that returns an item's label value. */
-    record Named<T>(String name, String help, String label, Function<T, String> value) {}
+    /** Adds gauges for the same items. */
+    interface Labelled<T> {
+        void gauge(String name, String help, ToLongFunction<T> value);
+    }
+
+    /** Adds a gauge for each constant of an enum, of which that of the current one is 1. */
+    <E extends Enum<E>> MetricBuilder states(String name, String help, String label, E current) {
+        List<E> states = List.of(current.getDeclaringClass().getEnumConstants());
+        by(label, states, it -> it.name().toLowerCase(Locale.ROOT)).gauge(name, help, it -> it.equals(current) ? 1 : 0);
+        return this;
+    }
 
     static GaugeDataPointSnapshot point(Labels labels, double value) {
         return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();

@@ -1,16 +1,17 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.trace.Counters;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.transport.TransportStatus;
+import dev.seaworthy.service.ops.MetricBuilder.Labelled;
 import dev.seaworthy.storage.thread.StorageStatistics;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Converts a member's status to metrics. Pure functions. */
@@ -56,14 +57,7 @@ final class NodeMetrics {
     }
 
     private static void raft(MetricBuilder to, Status replica, long applied) {
-        to.gauges(
-                        new MetricBuilder.Named<>(
-                                "seaworthy_raft_role",
-                                "1 for this member's current role.",
-                                "role",
-                                role -> role.name().toLowerCase(Locale.ROOT)),
-                        List.of(RoleName.values()),
-                        role -> role == replica.role() ? 1 : 0)
+        to.states("seaworthy_raft_role", "1 for this member's current role.", "role", replica.role())
                 .gauge("seaworthy_raft_term", "The current term.", replica.term())
                 .gauge("seaworthy_raft_leader_id", "Node id of the leader, 0 if unknown.", replica.leaderId())
                 .gauge("seaworthy_raft_commit_index", "Index of the last committed entry.", replica.commitIndex())
@@ -145,47 +139,36 @@ final class NodeMetrics {
     }
 
     private static void peers(MetricBuilder to, List<PeerStatus> peers) {
-        to.gauges(
-                        ofPeer(
-                                "seaworthy_raft_peer_match_index",
-                                "Index up to which the peer's log is known to be durable."),
-                        peers,
-                        PeerStatus::matchIndex)
-                .gauges(
-                        ofPeer("seaworthy_raft_peer_inflight_messages", "Messages with entries in flight to the peer."),
-                        peers,
-                        PeerStatus::inflightMessages)
-                .gauges(
-                        ofPeer("seaworthy_raft_peer_inflight_bytes", "Payload bytes in flight to the peer."),
-                        peers,
-                        PeerStatus::inflightBytes)
-                .gauges(
-                        ofPeer("seaworthy_raft_peer_caught_up", "Whether the peer has caught up with this leader."),
-                        peers,
-                        peer -> peer.caughtUp() ? 1 : 0)
-                .gauges(
-                        ofPeer(
-                                "seaworthy_raft_peer_snapshot_offset_bytes",
-                                "How many bytes of a snapshot the peer has received."),
-                        peers,
-                        PeerStatus::snapshotOffset);
+        Labelled<PeerStatus> byPeer = to.by("peer", peers, peer -> label(peer.member()));
+        byPeer.gauge(
+                "seaworthy_raft_peer_match_index",
+                "Index up to which the peer's log is known to be durable.",
+                PeerStatus::matchIndex);
+        byPeer.gauge(
+                "seaworthy_raft_peer_inflight_messages",
+                "Messages with entries in flight to the peer.",
+                PeerStatus::inflightMessages);
+        byPeer.gauge(
+                "seaworthy_raft_peer_inflight_bytes",
+                "Payload bytes in flight to the peer.",
+                PeerStatus::inflightBytes);
+        byPeer.gauge(
+                "seaworthy_raft_peer_caught_up",
+                "Whether the peer has caught up with this leader.",
+                peer -> peer.caughtUp() ? 1 : 0);
+        byPeer.gauge(
+                "seaworthy_raft_peer_snapshot_offset_bytes",
+                "How many bytes of a snapshot the peer has received.",
+                PeerStatus::snapshotOffset);
     }
 
-    private static MetricBuilder.Named<PeerStatus> ofPeer(String name, String help) {
-        return new MetricBuilder.Named<>(
-                name, help, "peer", peer -> Long.toString(peer.member().nodeId()));
+    private static String label(Member peer) {
+        return Long.toString(peer.nodeId());
     }
 
     /** The metrics of the disk that hosts have, too. */
     static void disk(MetricBuilder to, DiskCondition condition, long usableBytes) {
-        to.gauges(
-                new MetricBuilder.Named<>(
-                        "seaworthy_storage_disk_condition",
-                        "1 for the disk's current condition.",
-                        "condition",
-                        it -> it.name().toLowerCase(Locale.ROOT)),
-                List.of(DiskCondition.values()),
-                it -> it == condition ? 1 : 0);
+        to.states("seaworthy_storage_disk_condition", "1 for the disk's current condition.", "condition", condition);
         if (usableBytes != Long.MAX_VALUE) {
             to.gauge(
                     "seaworthy_storage_usable_bytes",
@@ -269,21 +252,15 @@ final class NodeMetrics {
                 .gauge(
                         "seaworthy_transport_inbound_connections",
                         "Open incoming connections.",
-                        network.inbound().size())
-                .gauges(
-                        ofLink("seaworthy_transport_peer_connected", "Whether frames can be sent to the peer."),
-                        network.peers(),
-                        peer -> peer.connected() ? 1 : 0)
-                .gauges(
-                        ofLink(
-                                "seaworthy_transport_peer_queued_bytes",
-                                "Bytes waiting for the connection to the peer."),
-                        network.peers(),
-                        TransportStatus.Peer::queuedBytes);
-    }
-
-    private static MetricBuilder.Named<TransportStatus.Peer> ofLink(String name, String help) {
-        return new MetricBuilder.Named<>(
-                name, help, "peer", peer -> Long.toString(peer.member().nodeId()));
+                        network.inbound().size());
+        Labelled<TransportStatus.Peer> byPeer = to.by("peer", network.peers(), peer -> label(peer.member()));
+        byPeer.gauge(
+                "seaworthy_transport_peer_connected",
+                "Whether frames can be sent to the peer.",
+                peer -> peer.connected() ? 1 : 0);
+        byPeer.gauge(
+                "seaworthy_transport_peer_queued_bytes",
+                "Bytes waiting for the connection to the peer.",
+                TransportStatus.Peer::queuedBytes);
     }
 }

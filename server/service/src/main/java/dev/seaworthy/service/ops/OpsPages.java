@@ -1,75 +1,77 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.health.Health;
-import dev.seaworthy.engine.health.HealthReport;
-import dev.seaworthy.engine.health.MemberHealth;
-import dev.seaworthy.engine.health.MemberHealth.Promotion;
-import dev.seaworthy.kv.members.MemberDirectory;
-import dev.seaworthy.node.NodeStatus;
-import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
- * One member's probes and metrics as HTTP pages: {@code /livez}, {@code /readyz}, {@code /health}, {@code /metrics} and
- * {@code /version}. If configured, a server of their own provides them already while the member reads its log, so that
- * it counts as live during that time. Thread-safe.
+ * The probes and metrics of a member or a host as HTTP pages: {@code /livez}, {@code /readyz}, {@code /health} and
+ * {@code /metrics}. If configured, a server of their own provides them already while a member reads its log, so that it
+ * counts as live during that time. Thread-safe.
+ *
+ * @param <S> the status that is judged and measured
  */
-public final class OpsPages implements PageProvider, AutoCloseable {
+public final class OpsPages<S> implements PageProvider, AutoCloseable {
+    private static final String READY_CHECK = "/readyz/";
 
-    private static final long STATUS_MILLIS = 500;
-    private static final String CONTENTS =
-            "there are /livez, /readyz (both with ?verbose), /health, /metrics and /version\n";
-
-    private final MonitoredMember subject;
-
-    private final HealthProbes<NodeStatus> probes = new HealthProbes<>();
-    private final MetricsExporter exposition;
+    private final HealthProbes<S> probes = new HealthProbes<>();
+    private final MetricsWriter writer = new MetricsWriter();
+    private final Function<S, List<MetricSnapshot>> metrics;
+    private final Map<String, OpsResponse> fixedPages;
+    private final String contents;
     private final MultiCollector collector;
     private final ExecutorService scrapes;
-    private final OpsResponse version;
+
     /** One for each configured endpoint. */
     private final List<OpsServer> servers = new CopyOnWriteArrayList<>();
 
     /**
-     * Starts to listen, if an endpoint is configured.
+     * @param metrics gives those beyond the process and its JVM; gets null if the loop does not respond
+     * @param fixedPages by path; they take precedence
+     * @param contents the text for a path without a page
+     */
+    OpsPages(
+            long nodeId,
+            Function<S, List<MetricSnapshot>> metrics,
+            Map<String, OpsResponse> fixedPages,
+            String contents) {
+        this.metrics = metrics;
+        this.fixedPages = fixedPages;
+        this.contents = contents;
+        collector = () -> new MetricSnapshots(metrics.apply(probes.status().join()));
+        scrapes = Executors.newSingleThreadExecutor(DaemonThreads.factory("seaworthy-metrics-" + nodeId));
+    }
+
+    /**
+     * Also serves the pages at ports of their own.
      *
      * @param tls the TLS context with the member's certificates
      * @throws IOException if it cannot listen there, or plaintext would leave the loopback interface without permission
      */
-    public static OpsPages open(
-            Optional<OpsOptions> endpoint,
-            Optional<SslContext> tls,
-            boolean plaintextAnywhere,
-            Meters meters,
-            MonitoredMember subject)
+    public void listen(OpsOptions endpoints, Optional<SslContext> tls, boolean plaintextAnywhere, Meters meters)
             throws IOException {
-        OpsPages pages = new OpsPages(meters, subject);
-        try {
-            for (OpsOptions options : endpoint.map(OpsOptions::all).orElse(List.of())) {
-                SslContext context = tlsOf(options, tls, plaintextAnywhere);
-                pages.servers.add(new OpsServer(options.listen(), context, pages, meters.refusedConnections()));
-            }
-        } catch (IOException | RuntimeException | Error e) {
-            pages.close();
-            throw e;
+        for (OpsOptions options : endpoints.all()) {
+            SslContext context = tlsOf(options, tls, plaintextAnywhere);
+            servers.add(new OpsServer(options.listen(), context, this, meters.refusedConnections()));
         }
-        return pages;
     }
 
     /** Returns null for plaintext. */
@@ -89,22 +91,37 @@ public final class OpsPages implements PageProvider, AutoCloseable {
         return encrypted ? tls.get() : null;
     }
 
-    private OpsPages(Meters meters, MonitoredMember subject) {
-        this.subject = subject;
-
-        exposition = new MetricsExporter(meters, subject);
-        collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
-        version = OpsResponse.version(subject.etcdVersion(), subject.version());
-        scrapes = Executors.newSingleThreadExecutor(DaemonThreads.factory("seaworthy-metrics-" + subject.nodeId()));
-    }
-
     @Override
     public CompletionStage<OpsResponse> answer(QueryStringDecoder wanted, String accept) {
-        return switch (wanted.path()) {
-            case "/metrics" -> probes.status().thenApplyAsync(now -> exposition.page(accept, now), scrapes);
-            case "/version" -> CompletableFuture.completedFuture(version);
-            default -> new ProbeRoutes(probes).answer(wanted, CONTENTS);
+        String path = wanted.path();
+        if (fixedPages.containsKey(path)) {
+            return CompletableFuture.completedFuture(fixedPages.get(path));
+        } else if (path.equals("/metrics")) {
+            return probes.status().thenApplyAsync(now -> writer.page(accept, metrics.apply(now)), scrapes);
+        }
+        boolean verbose = wanted.parameters().containsKey("verbose");
+        Set<String> excluded = new HashSet<>(wanted.parameters().getOrDefault("exclude", List.of()));
+        List<String> serializable = wanted.parameters().getOrDefault("serializable", List.of());
+        String check = path.startsWith(READY_CHECK) ? path.substring(READY_CHECK.length()) : "";
+        if (Health.READINESS.contains(check) || Health.OPTIONAL.contains(check)) {
+            return probes.ready(Set.of(check), verbose);
+        }
+        return switch (path) {
+            case "/livez", "/livez/replica", "/livez/" + Health.SERIALIZABLE_READ -> probes.live(verbose);
+            case "/readyz" -> probes.ready(readinessChecks(excluded), verbose);
+            case "/health" -> probes.health(excluded, serializable.contains("true"));
+            default -> CompletableFuture.completedFuture(OpsResponse.text(OpsResponse.NOT_FOUND, contents));
         };
+    }
+
+    private static Set<String> readinessChecks(Set<String> excluded) {
+        Set<String> checks = new HashSet<>(Health.READINESS);
+        checks.removeAll(excluded);
+        if (excluded.contains(Health.LINEARIZABLE_READ)) {
+            // In etcd, this is the only check that needs a leader.
+            checks.removeAll(List.of("leader", Health.PROGRESS));
+        }
+        return checks;
     }
 
     /** The metrics for another registry, which has those of the process already. */
@@ -117,39 +134,12 @@ public final class OpsPages implements PageProvider, AutoCloseable {
         return servers.stream().findFirst().map(OpsServer::listenAddress);
     }
 
-    /** Called when the member has started. */
-    public void onStarted(
-            RaftNode node,
-            BooleanSupplier isDatabaseDamaged,
-            BooleanSupplier isProvisional,
-            Supplier<MemberDirectory> records) {
-        probes.onStarted(new HealthProbes.Subject<>(
-                node::status,
-                STATUS_MILLIS,
-                now -> judge(
-                        now,
-                        subject.store().get().footprint() > StoreQuota.BYTES_MAX,
-                        isDatabaseDamaged.getAsBoolean(),
-                        isProvisional.getAsBoolean(),
-                        records.get().promotionOf(now.replica().self())),
-                Optional.of(() -> node.read(subject.question()))));
+    /** Called when the member or host has started. */
+    void onStarted(HealthProbes.Subject<S> running) {
+        probes.onStarted(running);
     }
 
-    static HealthReport judge(
-            NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional, Promotion promotion) {
-        return Health.ofMember(new MemberHealth(
-                now.replica(),
-                now.condition(),
-                now.storage().condition(),
-                now.running(),
-                now.halt() == null ? null : now.halt().code(),
-                storeFull,
-                databaseDamaged,
-                provisional,
-                promotion));
-    }
-
-    /** Called when the member begins to stop: it is no longer ready. */
+    /** Called when it begins to stop: it is no longer ready. */
     public void onStopping() {
         probes.stopping();
     }
@@ -158,6 +148,6 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     public void close() {
         servers.forEach(OpsServer::close);
         scrapes.shutdownNow();
-        exposition.close();
+        writer.close();
     }
 }

@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 final class OpsRequest extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(OpsRequest.class);
     private static final int METHOD_NOT_ALLOWED = 405;
-    private static final int INTERNAL_SERVER_ERROR = 500;
 
     private final OpsConnections connections;
     private final PageProvider pages;
@@ -54,14 +53,8 @@ final class OpsRequest extends SimpleChannelInboundHandler<FullHttpRequest> {
         String uri = HttpConventions.originForm(request.uri());
         CompletionStage<OpsResponse> answer =
                 pages.answer(uri, request.headers().get(HttpHeaderNames.ACCEPT, ""));
-        CompletionStage<OpsResponse> unused = answer.whenComplete((reply, failure) -> {
-            if (failure != null) {
-                LOG.error("{} could not be answered", uri, failure);
-            }
-            OpsResponse response =
-                    failure == null ? reply : OpsResponse.text(INTERNAL_SERVER_ERROR, "see the log of the node\n");
-            context.channel().eventLoop().execute(() -> sendResponse(context, response, head));
-        });
+        CompletionStage<Void> unused = answer.thenAcceptAsync(
+                reply -> sendResponse(context, reply, head), context.channel().eventLoop());
     }
 
     private static void sendResponse(ChannelHandlerContext context, OpsResponse reply, boolean head) {

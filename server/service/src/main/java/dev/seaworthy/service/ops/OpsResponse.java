@@ -15,6 +15,7 @@ public record OpsResponse(int status, String type, byte[] body) {
     static final int FINE = 200;
     static final int BAD = 400;
     static final int NOT_FOUND = 404;
+    static final int INTERNAL_ERROR = 500;
     static final int UNAVAILABLE = 503;
 
     private static final String TEXT = "text/plain; charset=utf-8";

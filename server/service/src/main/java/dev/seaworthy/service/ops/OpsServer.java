@@ -4,10 +4,8 @@ import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Sockets;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
@@ -17,6 +15,7 @@ import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,29 +45,19 @@ final class OpsServer implements AutoCloseable {
         InetSocketAddress where = Diagnosis.toListen(listen, "metrics and probes");
         group = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-ops"));
         OpsConnections connections = new OpsConnections();
-        ChannelFuture bound = new ServerBootstrap()
-                .group(group)
-                .channelFactory(Sockets::server)
-                .option(ChannelOption.SO_REUSEADDR, true)
+        Consumer<SocketChannel> setUp = channel -> {
+            connections.onOpened(channel);
+            refused.watch(channel, "metrics");
+            if (tls != null) {
+                channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+            }
+            HttpServerCodec codec = new HttpServerCodec(HttpConventions.decoderConfig(LINE_BYTES_MAX, HEADERS_BYTES_MAX)
+                    .setMaxChunkSize(CHUNK_BYTES_MAX));
+            channel.pipeline().addLast(codec, new HttpObjectAggregator(0), new OpsRequest(connections, pages));
+        };
+        ChannelFuture bound = Sockets.bootstrap(group, setUp)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childHandler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel channel) {
-                        connections.onOpened(channel);
-                        refused.watch(channel, "metrics");
-                        if (tls != null) {
-                            channel.pipeline().addLast(tls.newHandler(channel.alloc()));
-                        }
-                        channel.pipeline()
-                                .addLast(
-                                        new HttpServerCodec(
-                                                HttpConventions.decoderConfig(LINE_BYTES_MAX, HEADERS_BYTES_MAX)
-                                                        .setMaxChunkSize(CHUNK_BYTES_MAX)),
-                                        new HttpObjectAggregator(0),
-                                        new OpsRequest(connections, pages));
-                    }
-                })
                 .bind(where)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {

@@ -23,17 +23,10 @@ public final class EtcdErrors {
     public static final Status KEY_NOT_FOUND = invalid("key not found");
     public static final Status INVALID_SORT = invalid("invalid sort option");
     public static final Status TOO_MANY_OPERATIONS = invalid("too many operations in txn request");
-    public static final Status DUPLICATE_KEY = invalid("duplicate key given in txn request");
     public static final Status UNREADABLE = invalid("the request is malformed, or nested too deeply");
     public static final Status TOO_LARGE = invalid("request is too large");
     public static final Status LEASE_NOT_FOUND = Status.NOT_FOUND.withDescription(PREFIX + "requested lease not found");
-    public static final Status LEASE_EXISTS = precondition("lease already exists");
-    public static final Status TTL_TOO_LARGE = Status.OUT_OF_RANGE.withDescription(PREFIX + "too large lease TTL");
-    /** Of a lock or campaign whose lease has ended while it waited. etcd has no code for it. */
-    public static final Status SESSION_EXPIRED = Status.UNKNOWN.withDescription("mutex: session is expired");
 
-    public static final Status NOT_ELECTED = Status.UNKNOWN.withDescription("election: not leader");
-    public static final Status NO_ELECTED_LEADER = Status.UNKNOWN.withDescription("election: no leader");
     public static final Status LEADER_KEY_MISSING = invalid("\"leader\" field must be provided");
     public static final Status COMPACTED =
             Status.OUT_OF_RANGE.withDescription(PREFIX + "mvcc: required revision has been compacted");
@@ -47,10 +40,6 @@ public final class EtcdErrors {
                     + " run 'seaworthy snapshot save FILE --allow-stale --data DIR'");
 
     public static final Status STOPPED = Status.UNAVAILABLE.withDescription(PREFIX + "server stopped");
-    public static final Status BAD_TRANSFEREE =
-            Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
-    public static final Status TRANSFER_TIMED_OUT =
-            Status.UNAVAILABLE.withDescription(PREFIX + "request timed out, leader transfer took too long");
     /** For a request that may be repeated, such as a read. */
     public static final Status TIMED_OUT = Status.UNAVAILABLE.withDescription(PREFIX + "request timed out");
     /**
@@ -60,45 +49,19 @@ public final class EtcdErrors {
      */
     public static final Status OUTCOME_UNKNOWN = Status.UNKNOWN.withDescription(PREFIX + "request timed out");
 
-    public static final Status BAD_MEMBER_URLS = invalid("given member URLs are invalid");
-    /** Has no counterpart in etcd, whose members name themselves in their configuration. */
-    public static final Status BAD_MEMBER_NAME = invalid("a member's name has no control characters");
-
-    public static final Status MEMBER_NOT_FOUND = Status.NOT_FOUND.withDescription(PREFIX + "member not found");
-    public static final Status PEER_URL_EXISTS = precondition("Peer URLs already exists");
-    /** Has no counterpart in etcd, where the cluster assigns ids to its members. */
-    public static final Status HAS_RUN = precondition("this member has run already: its data is made once in its life");
-
-    public static final Status NOT_A_LEARNER = precondition("can only promote a learner member");
     public static final Status LEARNER_NOT_READY =
             precondition("can only promote a learner member which is in sync with leader");
-    public static final Status TOO_MANY_LEARNERS = precondition("too many learner members in cluster");
-    public static final Status NOT_ENOUGH_STARTED =
-            precondition("re-configuration failed due to not enough started members");
-    public static final Status UNHEALTHY = Status.UNAVAILABLE.withDescription(PREFIX + "unhealthy cluster");
-
-    public static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "too many requests");
-    public static final Status NO_SPACE =
-            Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "mvcc: database space exceeded");
-
-    /** Has no counterpart in etcd. */
-    public static final Status NO_STATE_MACHINE = Status.FAILED_PRECONDITION.withDescription(
-            "this member runs no state machine beside its store: start it with --state-machine");
 
     public static final Status NO_DOWNGRADE =
             Status.UNIMPLEMENTED.withDescription("seaworthy: there is no downgrade to "
                     + "another version of etcd; to move the data to etcd, use 'seaworthy snapshot convert'");
 
     public static final Status INVALID_TOKEN = LoginInterceptor.INVALID_TOKEN;
-    public static final Status AUTH_FAILED = LoginInterceptor.AUTH_FAILED;
-    public static final Status AUTH_NOT_ENABLED = LoginInterceptor.AUTH_NOT_ENABLED;
     public static final Status USER_EMPTY = LoginInterceptor.USER_EMPTY;
     public static final Status ROLE_EMPTY = invalid("role name is empty");
     public static final Status PERMISSION_NOT_GIVEN = invalid("permission not given");
     public static final Status PERMISSION_DENIED =
             Status.PERMISSION_DENIED.withDescription(PREFIX + "permission denied");
-    public static final Status USER_NOT_FOUND = precondition("user name not found");
-    public static final Status ROLE_NOT_FOUND = precondition("role name not found");
     /** A new password; etcd refuses it, too, in the words of its bcrypt library. */
     public static final Status PASSWORD_TOO_LONG = invalid("a password has at most 72 bytes");
 
@@ -118,19 +81,6 @@ public final class EtcdErrors {
      */
     public static Status noLeader(String why) {
         return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
-    }
-
-    static Status memberRunsOlderRelease(long nodeId) {
-        return precondition("member " + nodeId + " runs an older release that does not support this: upgrade it");
-    }
-
-    static Status memberLacksStateMachine(long nodeId) {
-        return precondition("member " + nodeId + " runs without the state machine: start it with --state-machine");
-    }
-
-    static Status memberCapabilitiesUnknown(long nodeId) {
-        return Status.UNAVAILABLE.withDescription(UNHEARD + nodeId + ", and must know its release before the first "
-                + "lease, user, large transaction or command for a state machine: start that member, or remove it");
     }
 
     /** Whether a status has the code and the text of a known one. */
@@ -191,16 +141,24 @@ public final class EtcdErrors {
             case OUTCOME_UNKNOWN -> OUTCOME_UNKNOWN;
             case CANCELLED -> Status.CANCELLED;
             case STOPPED -> STOPPED;
-            case TOO_MANY_REQUESTS -> TOO_MANY;
-            case NO_SPACE -> NO_SPACE;
+            case TOO_MANY_REQUESTS -> Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "too many requests");
+            case NO_SPACE -> Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "mvcc: database space exceeded");
             case REQUEST_TOO_LARGE -> TOO_LARGE;
             case TOO_MANY_OPERATIONS -> TOO_MANY_OPERATIONS;
 
             case INTERNAL_ERROR -> INTERNAL_ERROR;
-            case MEMBER_RUNS_OLDER_RELEASE -> memberRunsOlderRelease(nodeId);
-            case MEMBER_UNHEARD -> memberCapabilitiesUnknown(nodeId);
-            case MEMBER_LACKS_STATE_MACHINE -> memberLacksStateMachine(nodeId);
-            case NO_STATE_MACHINE -> NO_STATE_MACHINE;
+            case MEMBER_RUNS_OLDER_RELEASE ->
+                precondition("member " + nodeId + " runs an older release that does not support this: upgrade it");
+            case MEMBER_UNHEARD ->
+                Status.UNAVAILABLE.withDescription(UNHEARD + nodeId + ", and must know its release before the first "
+                        + "lease, user, large transaction or command for a state machine: "
+                        + "start that member, or remove it");
+            case MEMBER_LACKS_STATE_MACHINE ->
+                precondition("member " + nodeId + " runs without the state machine: start it with --state-machine");
+            // Has no counterpart in etcd.
+            case NO_STATE_MACHINE ->
+                Status.FAILED_PRECONDITION.withDescription(
+                        "this member runs no state machine beside its store: start it with --state-machine");
             case QUERY_FAILED ->
                 Status.INVALID_ARGUMENT.withDescription(Reason.QUERY_FAILED.sentence() + ": see the node's log");
             case CHECKPOINT_FAILED ->
@@ -217,44 +175,48 @@ public final class EtcdErrors {
             case EVENTS_DISCARDED -> eventsUnavailable("the subscriber has fallen behind the retained events");
             case FUTURE_SEQUENCE ->
                 eventsUnavailable("the cluster has not reached this sequence number, and may have been restored");
-            case TTL_TOO_LARGE -> TTL_TOO_LARGE;
-            case SESSION_EXPIRED -> SESSION_EXPIRED;
-            case NOT_ELECTED -> NOT_ELECTED;
-            case NO_ELECTED_LEADER -> NO_ELECTED_LEADER;
+            case TTL_TOO_LARGE -> Status.OUT_OF_RANGE.withDescription(PREFIX + "too large lease TTL");
+            // Of a lock or campaign whose lease has ended while it waited. etcd has no code for it.
+            case SESSION_EXPIRED -> Status.UNKNOWN.withDescription("mutex: session is expired");
+            case NOT_ELECTED -> Status.UNKNOWN.withDescription("election: not leader");
+            case NO_ELECTED_LEADER -> Status.UNKNOWN.withDescription("election: no leader");
             case INVALID_TOKEN -> INVALID_TOKEN;
-            case AUTHENTICATION_FAILED -> AUTH_FAILED;
-            case AUTHENTICATION_DISABLED -> AUTH_NOT_ENABLED;
+            case AUTHENTICATION_FAILED -> LoginInterceptor.AUTH_FAILED;
+            case AUTHENTICATION_DISABLED -> LoginInterceptor.AUTH_NOT_ENABLED;
             case PASSWORD_TOO_LONG -> PASSWORD_TOO_LONG;
             case LEADER_LACKS_HASHED_PASSWORD -> LEADER_LACKS_HASHED_PASSWORD;
-            case BAD_MEMBER_URLS -> BAD_MEMBER_URLS;
-            case BAD_MEMBER_NAME -> BAD_MEMBER_NAME;
-            case MEMBER_NOT_FOUND -> MEMBER_NOT_FOUND;
-            case PEER_URL_EXISTS -> PEER_URL_EXISTS;
-            case MEMBER_HAS_RUN -> HAS_RUN;
-            case NOT_A_LEARNER -> NOT_A_LEARNER;
+            case BAD_MEMBER_URLS -> invalid("given member URLs are invalid");
+            // Has no counterpart in etcd, whose members name themselves in their configuration.
+            case BAD_MEMBER_NAME -> invalid("a member's name has no control characters");
+            case MEMBER_NOT_FOUND -> Status.NOT_FOUND.withDescription(PREFIX + "member not found");
+            case PEER_URL_EXISTS -> precondition("Peer URLs already exists");
+            // Has no counterpart in etcd, where the cluster assigns ids to its members.
+            case MEMBER_HAS_RUN -> precondition("this member has run already: its data is made once in its life");
+            case NOT_A_LEARNER -> precondition("can only promote a learner member");
             case LEARNER_NOT_READY -> LEARNER_NOT_READY;
-            case TOO_MANY_LEARNERS -> TOO_MANY_LEARNERS;
-            case LAST_VOTER -> NOT_ENOUGH_STARTED;
-            case UNHEALTHY_CLUSTER -> UNHEALTHY;
+            case TOO_MANY_LEARNERS -> precondition("too many learner members in cluster");
+            case LAST_VOTER -> precondition("re-configuration failed due to not enough started members");
+            case UNHEALTHY_CLUSTER -> Status.UNAVAILABLE.withDescription(PREFIX + "unhealthy cluster");
             case CAPABILITY_MISSING -> precondition(Reason.CAPABILITY_MISSING.sentence());
-            case BAD_TRANSFEREE -> BAD_TRANSFEREE;
-            case TRANSFER_TIMED_OUT -> TRANSFER_TIMED_OUT;
+            case BAD_TRANSFEREE -> Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
+            case TRANSFER_TIMED_OUT ->
+                Status.UNAVAILABLE.withDescription(PREFIX + "request timed out, leader transfer took too long");
             case MALFORMED -> invalid("the store does not understand the request");
             case COMPACTED -> COMPACTED;
             case FUTURE_REVISION -> FUTURE_REVISION;
-            case DUPLICATE_KEY -> DUPLICATE_KEY;
+            case DUPLICATE_KEY -> invalid("duplicate key given in txn request");
             case KEY_NOT_FOUND -> KEY_NOT_FOUND;
             case REPLY_TOO_LARGE ->
                 Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "the answer is too large: a request that writes"
                         + " returns at most 64 MiB; omit prev_kv, split the request, or read in a separate one");
             case LEASE_NOT_FOUND -> LEASE_NOT_FOUND;
-            case LEASE_EXISTS -> LEASE_EXISTS;
+            case LEASE_EXISTS -> precondition("lease already exists");
             case NOT_AUTHENTICATED -> USER_EMPTY;
             case PERMISSION_DENIED -> PERMISSION_DENIED;
             case USER_EXISTS -> precondition("user name already exists");
-            case USER_NOT_FOUND -> USER_NOT_FOUND;
+            case USER_NOT_FOUND -> precondition("user name not found");
             case ROLE_EXISTS -> precondition("role name already exists");
-            case ROLE_NOT_FOUND -> ROLE_NOT_FOUND;
+            case ROLE_NOT_FOUND -> precondition("role name not found");
             case ROLE_NOT_GRANTED -> precondition("role is not granted to the user");
             case PERMISSION_NOT_GRANTED -> precondition("permission is not granted to the role");
             case ROOT_USER_MISSING -> precondition("root user does not exist");

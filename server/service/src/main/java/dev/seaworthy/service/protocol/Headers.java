@@ -25,7 +25,16 @@ public record Headers(long clusterId, long nodeId, LongSupplier term) {
 
     /** The revision in the header of a response. */
     public static long revision(Message response) {
-        FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
-        return ((ResponseHeader) response.getField(field)).getRevision();
+        return ((ResponseHeader) response.getField(fieldOf(response))).getRevision();
+    }
+
+    /** Returns the response with this header. */
+    @SuppressWarnings("unchecked") // A builder of M builds an M.
+    public static <M extends Message> M addTo(M response, ResponseHeader header) {
+        return (M) response.toBuilder().setField(fieldOf(response), header).build();
+    }
+
+    private static FieldDescriptor fieldOf(Message response) {
+        return response.getDescriptorForType().findFieldByName("header");
     }
 }

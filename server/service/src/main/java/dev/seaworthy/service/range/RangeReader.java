@@ -1,8 +1,10 @@
 package dev.seaworthy.service.range;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeStreamResponse;
+import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvQuery;
@@ -37,7 +39,7 @@ public record RangeReader(UnaryCalls calls, Supplier<StoreView> latest) {
     record Evaluated(KvReply reply, LargeResponse large, StatusRuntimeException failure) {}
 
     /** Answers the current unary call. */
-    public <Q extends KvQuery & KvOperation, M> void answer(
+    public <Q extends KvQuery & KvOperation, M extends Message> void answer(
             MessageLite message,
             StreamObserver<M> client,
             Supplier<Q> convert,
@@ -48,18 +50,19 @@ public record RangeReader(UnaryCalls calls, Supplier<StoreView> latest) {
             Q query = convert.get();
             return new KvRequest.Read<>(query, serializable, (state, by) -> evaluate(query, state, by));
         };
-        calls.submit(message, client, request, done -> {
+        calls.of(message, client, request).submit(done -> {
             Evaluated read = done.value();
-            Runnable send = () -> CallResults.send(
-                    client, () -> form.apply(read.reply(), calls.headers().at(done.revision())));
             if (read.failure() != null) {
                 client.onError(read.failure());
             } else if (read.large() != null) {
-                sendInParts(read.large(), call, client, send);
-            } else if (read.reply().footprint() > ResponseLimits.SMALL_BYTES) {
-                calls.offload(client, send);
+                ResponseHeader header = calls.headers().at(done.revision());
+                sendInParts(
+                        read.large(),
+                        call,
+                        client,
+                        () -> CallResults.send(client, () -> form.apply(read.reply(), header)));
             } else {
-                send.run();
+                calls.respond(client, read.reply(), done.revision(), form);
             }
         });
     }
@@ -105,11 +108,8 @@ public record RangeReader(UnaryCalls calls, Supplier<StoreView> latest) {
             Range range = convert.get();
             return new KvRequest.Read<>(range, message.getSerializable(), (state, by) -> open(range, state, by));
         };
-        calls.submit(
-                message,
-                client,
-                request,
-                done -> stream.start(
+        calls.of(message, client, request)
+                .submit(done -> stream.start(
                         new RangeStream.Source(done.value(), calls.headers().at(done.revision()))));
     }
 

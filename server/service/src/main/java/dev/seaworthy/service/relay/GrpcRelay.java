@@ -12,21 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Sends writes to the client port of a leader that runs release 0.2.0 or earlier. Thread-safe. */
-public final class GrpcRelay implements Relay {
-    private final RelayChannels channels;
-    private final Executor threads;
-    private final Executor core;
-
-    /**
-     * @param threads convert and send the requests, which must not take the replica's time
-     * @param core passes work to the core
-     */
-    public GrpcRelay(RelayChannels channels, Executor threads, Executor core) {
-        this.channels = channels;
-        this.threads = threads;
-        this.core = core;
-    }
+/**
+ * Sends writes to the client port of a leader that runs release 0.2.0 or earlier. Thread-safe.
+ *
+ * @param threads convert and send the requests, which must not take the replica's time
+ * @param core passes work to the core
+ */
+public record GrpcRelay(RelayChannels channels, Executor threads, Executor core) implements Relay {
 
     @Override
     public <R> void send(

@@ -46,15 +46,10 @@ public final class KvMessages {
                     .setRangeEnd(ToEtcd.bytes(delete.keys().end()))
                     .setPrevKv(delete.previous()));
         } else if (operation instanceof Transaction transaction) {
-            op.setRequestTxn(TxnRequest.newBuilder()
-                    .addAllCompare(transaction.conditions().stream()
-                            .map(KvMessages::compare)
-                            .toList())
-                    .addAllSuccess(
-                            transaction.then().stream().map(KvMessages::request).toList())
-                    .addAllFailure(transaction.otherwise().stream()
-                            .map(KvMessages::request)
-                            .toList()));
+            TxnRequest.Builder nested = op.getRequestTxnBuilder();
+            transaction.conditions().forEach(it -> nested.addCompare(compare(it)));
+            transaction.then().forEach(it -> nested.addSuccess(request(it)));
+            transaction.otherwise().forEach(it -> nested.addFailure(request(it)));
         } else {
             op.setRequestRange(range((Range) operation));
         }
@@ -85,32 +80,17 @@ public final class KvMessages {
                         range.order().descending() ? RangeRequest.SortOrder.DESCEND : RangeRequest.SortOrder.ASCEND);
     }
 
-    private static dev.seaworthy.etcd.Compare compare(Compare condition) {
+    private static dev.seaworthy.etcd.Compare.Builder compare(Compare condition) {
         var compare = dev.seaworthy.etcd.Compare.newBuilder()
                 .setKey(ToEtcd.bytes(condition.keys().first()))
                 .setRangeEnd(ToEtcd.bytes(condition.keys().end()))
                 .setResult(CompareResult.valueOf(condition.relation().name()));
         return switch (condition.target()) {
-            case VERSION ->
-                compare.setTarget(CompareTarget.VERSION)
-                        .setVersion(condition.number())
-                        .build();
-            case CREATE_REVISION ->
-                compare.setTarget(CompareTarget.CREATE)
-                        .setCreateRevision(condition.number())
-                        .build();
-            case MOD_REVISION ->
-                compare.setTarget(CompareTarget.MOD)
-                        .setModRevision(condition.number())
-                        .build();
-            case VALUE ->
-                compare.setTarget(CompareTarget.VALUE)
-                        .setValue(ToEtcd.bytes(condition.value()))
-                        .build();
-            case LEASE ->
-                compare.setTarget(CompareTarget.LEASE)
-                        .setLease(condition.number())
-                        .build();
+            case VERSION -> compare.setTarget(CompareTarget.VERSION).setVersion(condition.number());
+            case CREATE_REVISION -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(condition.number());
+            case MOD_REVISION -> compare.setTarget(CompareTarget.MOD).setModRevision(condition.number());
+            case VALUE -> compare.setTarget(CompareTarget.VALUE).setValue(ToEtcd.bytes(condition.value()));
+            case LEASE -> compare.setTarget(CompareTarget.LEASE).setLease(condition.number());
         };
     }
 
@@ -145,7 +125,8 @@ public final class KvMessages {
         return pairs.stream().map(KvMessages::pair).toList();
     }
 
-    private static KeyValue pair(dev.seaworthy.etcd.mvccpb.KeyValue pair) {
+    /** Converts a pair. */
+    public static KeyValue pair(dev.seaworthy.etcd.mvccpb.KeyValue pair) {
         return new KeyValue(
                 pair.getKey().toByteArray(),
                 pair.getValue().toByteArray(),

@@ -185,10 +185,7 @@ public final class RelayChannels implements AutoCloseable {
         if (text.startsWith(explained)) {
             warn(text.substring(explained.length()));
         }
-        Throwable innermost = failure;
-        while (innermost.getCause() != null) {
-            innermost = innermost.getCause();
-        }
+        Throwable innermost = Diagnosis.rootCause(failure);
         Optional<String> certificate = Diagnosis.ofCertificates(innermost, "this node's certificate");
         if (certificate.isEmpty()) {
             return ExecutionTracker.notExecuted(status.getStatus());

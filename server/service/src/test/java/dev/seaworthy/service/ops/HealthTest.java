@@ -65,10 +65,10 @@ class HealthTest {
         assertEquals("", troubles(learner));
         assertEquals(
                 "member: it is a learner that has yet to be promoted",
-                troubles(OpsPages.judge(learner, false, false, false, Promotion.PENDING)));
+                troubles(MonitoredMember.judge(learner, false, false, false, Promotion.PENDING)));
         assertEquals(
                 "",
-                troubles(OpsPages.judge(
+                troubles(MonitoredMember.judge(
                         status(ALONE, 1, false, DiskCondition.OK, null), false, false, false, Promotion.PENDING)));
     }
 
@@ -78,24 +78,24 @@ class HealthTest {
                 Configuration.ofVoters(List.of(new Member(2, 22))).withLearner(SELF);
         NodeStatus learner = status(replica(members, false, 2, false, DiskCondition.OK), null);
 
-        assertEquals("", troubles(OpsPages.judge(learner, false, false, false, Promotion.NONE)));
+        assertEquals("", troubles(MonitoredMember.judge(learner, false, false, false, Promotion.NONE)));
         assertEquals(
                 "member: it is a learner that is being added",
-                troubles(OpsPages.judge(learner, false, false, false, Promotion.UNKNOWN)));
+                troubles(MonitoredMember.judge(learner, false, false, false, Promotion.UNKNOWN)));
     }
 
     @Test
     void memberIsNotReadyWhileItRejectsSerializableReads() {
         assertEquals(
                 "linearizable_read: it has not caught up since its start",
-                troubles(OpsPages.judge(
+                troubles(MonitoredMember.judge(
                         status(ALONE, 1, false, DiskCondition.OK, null), false, false, true, Promotion.NONE)));
     }
 
     @Test
     void damagedDatabaseIsReportedWithoutTakingTheMemberOutOfService() {
-        HealthReport report =
-                OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true, false, Promotion.NONE);
+        HealthReport report = MonitoredMember.judge(
+                status(ALONE, 1, false, DiskCondition.OK, null), false, true, false, Promotion.NONE);
 
         assertTrue(report.checks()
                 .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
@@ -157,7 +157,7 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return troubles(OpsPages.judge(now, false, false, false, Promotion.NONE));
+        return troubles(MonitoredMember.judge(now, false, false, false, Promotion.NONE));
     }
 
     private static String troubles(HealthReport report) {
