@@ -2,6 +2,7 @@ package dev.seaworthy.server.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,18 +38,22 @@ import java.util.stream.Stream;
 public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     /**
      * @param hosts the node ids on which the group was placed
-     * @param certainIndex the last entry, unless the log has a gap that the database is not known to cover. Then a
-     *     restore may end before the gap, at this entry
+     * @param certain the last entry, unless the log has a gap that the database is not known to cover. Then a restore
+     *     may end before the gap, at this entry. If its term is not recorded, it has that of the last entry
      */
-    public record Item(Path file, GroupBackup head, List<Long> hosts, long bytes, long certainIndex) {
+    public record Item(Path file, GroupBackup head, List<Long> hosts, long bytes, EntryId certain) {
         boolean isCertain() {
-            return certainIndex == head.last().index();
+            return certain.equals(head.last());
         }
     }
 
-    /** Finds the {@link Item#certainIndex}. */
+    /** Finds {@link Item#certain}. */
     private static final class GapReader implements GroupBackup.Reader {
         private long reachedIndex;
+
+        /** 0 if it is unknown. */
+        private long reachedTerm;
+
         private boolean isBehind;
 
         @Override
@@ -67,18 +73,23 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
 
         @Override
         public void onCommand(LogEntry command) {
-            reachedIndex = isBehind ? reachedIndex : Math.max(reachedIndex, command.index());
+            if (!isBehind && command.index() >= reachedIndex) {
+                reachedIndex = command.index();
+                reachedTerm = command.term();
+            }
+        }
+
+        EntryId certain(EntryId last) {
+            return isBehind ? new EntryId(reachedTerm == 0 ? last.term() : reachedTerm, reachedIndex) : last;
         }
     }
 
-    /** The copy of a group that restores the most; of equal ones, the first. */
+    /** The copy of a group that restores the most recent log (§5.4.1); of equal ones, the first. */
     static Item mostRecent(List<Item> copies) {
-        Item newest =
-                Collections.max(copies, Comparator.comparing(it -> it.head().last()));
-        List<Item> rivals = copies.stream()
-                .filter(it -> it.certainIndex() > newest.certainIndex())
-                .toList();
-        return newest.isCertain() || rivals.isEmpty() ? newest : mostRecent(rivals);
+        return Collections.max(
+                copies,
+                Comparator.comparing(Item::certain)
+                        .thenComparing(it -> it.head().last()));
     }
 
     /** Whether a path seems to be such a file or folder. */
@@ -136,7 +147,7 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
                         || item.head().clusterId() != catalog.head().clusterId()) {
                     throw new IOException(file + " belongs elsewhere: it is " + describe(item.head()));
                 }
-                backups.add(new Item(file, item.head(), placement.hosts(), item.bytes(), item.certainIndex()));
+                backups.add(new Item(file, item.head(), placement.hosts(), item.bytes(), item.certain()));
             } else if (Files.exists(lostMarkerOf(path, placement.groupId()))) {
                 lost.add(placement.groupId());
             } else {
@@ -157,12 +168,7 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
         try (in) {
             GapReader gaps = new GapReader();
             GroupBackup head = GroupBackup.read(in, gaps);
-            return new Item(
-                    file,
-                    head,
-                    head.hosts(),
-                    Files.size(file),
-                    gaps.isBehind ? gaps.reachedIndex : head.last().index());
+            return new Item(file, head, head.hosts(), Files.size(file), gaps.certain(head.last()));
         } catch (IOException e) {
             throw new IOException(file + " is damaged: " + e.getMessage(), e);
         }
@@ -178,10 +184,11 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
         return file.resolveSibling(file.getFileName() + ".part");
     }
 
-    static void renameKeepingOld(Path from, Path to) throws IOException {
-        if (Files.exists(to) && Files.mismatch(from, to) >= 0) {
-            SetAside.move(to);
-        }
+    /** Returns where it has set aside a different file that had the name. */
+    static Optional<Path> renameKeepingOld(Path from, Path to) throws IOException {
+        Optional<Path> old =
+                Files.exists(to) && Files.mismatch(from, to) >= 0 ? Optional.of(SetAside.move(to)) : Optional.empty();
         Directories.rename(from, to);
+        return old;
     }
 }

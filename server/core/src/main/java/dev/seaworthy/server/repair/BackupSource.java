@@ -54,8 +54,7 @@ public interface BackupSource {
             }
             BackupFiles.Item saved = BackupFiles.verifyFile(part, progress);
             BackupFiles.renameKeepingOld(part, file);
-            return Optional.of(
-                    new BackupFiles.Item(file, saved.head(), saved.hosts(), saved.bytes(), saved.certainIndex()));
+            return Optional.of(new BackupFiles.Item(file, saved.head(), saved.hosts(), saved.bytes(), saved.certain()));
         } finally {
             Files.deleteIfExists(part);
         }

@@ -200,7 +200,8 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
                 + ", up to entry " + it.head().last().index()
                 + ". If it has a database, that may have later writes: restore it as another group to compare"));
         if (!newest.isCertain()) {
-            operator.onWarning("the log of group " + groupId + " has a gap after entry " + newest.certainIndex()
+            operator.onWarning("the log of group " + groupId + " has a gap after entry "
+                    + newest.certain().index()
                     + ". The later entries are applied only if its database has those in the gap");
         }
         fence(step.placement(), newest.head(), hosts);

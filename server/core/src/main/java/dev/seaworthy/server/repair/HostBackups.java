@@ -127,15 +127,11 @@ public final class HostBackups {
             throws IOException {
         Path kept = uploadOf(target.groupId());
         boolean wasInterrupted = Files.exists(kept);
-        // The upload of an interrupted restore may be the only copy of its data.
-        Optional<Path> earlier = Optional.empty();
+        Optional<Path> earlier;
         ReplicaImage image;
         try (UploadCopy upload = new UploadCopy(backup, partialUpload(), space)) {
             image = loader.load(target.replacedVersion() == 0 ? backup : upload);
-            if (wasInterrupted && !upload.repeats(kept)) {
-                earlier = Optional.of(SetAside.move(kept));
-            }
-            upload.keepAs(kept);
+            earlier = upload.keepAs(kept);
         } catch (RefusalException e) {
             return new GroupReply.Failed<>(GroupReply.Failure.REFUSED, e.getMessage());
         }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Copies a backup to a file while it is read. The copy is given up when space is short: the sender still has its file,
@@ -48,19 +49,18 @@ final class UploadCopy extends InputStream {
         return read;
     }
 
-    /** Whether the copy is complete, and has the content of another file. */
-    boolean repeats(Path other) throws IOException {
-        return !closed && Files.mismatch(file, other) < 0;
-    }
-
-    /** Durably gives a complete copy this name. */
-    void keepAs(Path name) throws IOException {
-        if (bytes > 0 && !closed) {
-            copy.close();
-            Directories.sync(file);
-            BackupFiles.verifyFile(file, BackupProgress.NONE);
-            Directories.rename(file, name);
+    /**
+     * Durably gives a complete copy this name. Another backup with that name may be the only copy of its data, and is
+     * set aside. Returns its new path.
+     */
+    Optional<Path> keepAs(Path name) throws IOException {
+        if (bytes == 0 || closed) {
+            return Optional.empty();
         }
+        copy.close();
+        Directories.sync(file);
+        BackupFiles.verifyFile(file, BackupProgress.NONE);
+        return BackupFiles.renameKeepingOld(file, name);
     }
 
     /** Deletes a copy that was not kept. */

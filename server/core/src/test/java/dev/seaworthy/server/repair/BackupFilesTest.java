@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupFilesTest {
+    private static final long TERM = 4;
     private static final long GAP_FIRST = 41;
     private static final long GAP_LAST = 45;
 
@@ -37,10 +38,20 @@ class BackupFilesTest {
         BackupFiles.Item behind = backup("behind", 100, 38, /* hasGap= */ true);
         BackupFiles.Item covered = backup("covered", 100, GAP_LAST, /* hasGap= */ true);
 
-        assertEquals(GAP_FIRST - 1, behind.certainIndex());
+        assertEquals(new EntryId(TERM, GAP_FIRST - 1), behind.certain());
         assertEquals(sound, BackupFiles.mostRecent(List.of(behind, sound)));
         assertEquals(behind, BackupFiles.mostRecent(List.of(old, behind)));
         assertEquals(covered, BackupFiles.mostRecent(List.of(sound, covered)));
+    }
+
+    @Test
+    void longerLogOfAnEarlierTermDoesNotReplaceOneWithAGap() throws IOException {
+        BackupFiles.Item behind = backup("behind", 100, 38, /* hasGap= */ true);
+        EntryId last = new EntryId(TERM - 1, 60);
+        BackupFiles.Item deposed =
+                new BackupFiles.Item(home, new GroupBackup(1, 2, 7, List.of(2L), last, true), List.of(2L), 0, last);
+
+        assertEquals(behind, BackupFiles.mostRecent(List.of(deposed, behind)));
     }
 
     @Test
@@ -77,7 +88,7 @@ class BackupFilesTest {
     private BackupFiles.Item backup(String name, long last, long databaseIndex, boolean hasGap) throws IOException {
         Checkpoint database = new Checkpoint(new Manifest(0, databaseIndex, databaseIndex, List.of()), home);
         try (OutputStream out = Files.newOutputStream(home.resolve(name))) {
-            new GroupBackup(1, 1, 7, List.of(1L), new EntryId(1, last), /* stale= */ true)
+            new GroupBackup(1, 1, 7, List.of(1L), new EntryId(TERM, last), /* stale= */ true)
                     .write(
                             new GroupBackup.Content(Optional.empty(), 0, Optional.of(database)),
                             null,
@@ -88,6 +99,6 @@ class BackupFilesTest {
     }
 
     private static LogEntry command(long index) {
-        return new LogEntry(index, 1, EntryKind.COMMAND, 0, new byte[1]);
+        return new LogEntry(index, TERM, EntryKind.COMMAND, 0, new byte[1]);
     }
 }
