@@ -18,6 +18,7 @@ import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.Version;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,33 @@ class ServiceMistakesTest {
         };
         assertFinds(
                 simulation(Bank.class, silent).specification(ServiceMistakesTest::plain), "lacks the effect Publish");
+    }
+
+    @Test
+    void specificationFindsATimerWithAnotherCall() {
+        assertFinds(
+                simulation(Bank.class, tx -> scheduling(tx, "ann")).specification(tx -> scheduling(tx, "bob")),
+                "lacks the effect Schedule.*bob.*and has it with .*ann");
+    }
+
+    private static Bank scheduling(Transaction tx, String name) {
+        return new Rules(tx) {
+            @Override
+            void announce(String to) {
+                tx.schedule("later", Duration.ofHours(1), Bank.class, it -> it.transfer(name, name, 0));
+            }
+        };
+    }
+
+    @Test
+    void specificationCanCatchAnExceptionOfItsTransaction() {
+        Function<Transaction, Bank> choosing = tx -> new Rules(tx) {
+            @Override
+            void announce(String to) {
+                assertThrows(IllegalArgumentException.class, () -> tx.oneOf(List.of()));
+            }
+        };
+        assertPasses(simulation(Bank.class, choosing).specification(choosing));
     }
 
     @Test

@@ -4,7 +4,9 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -17,7 +19,13 @@ public record Execution(Definition definition, State state, StateDigest seed, In
      * @param bytes about the memory that the changes take
      * @param refusal the limit that was exceeded; null if none was
      */
-    public record Result(State state, byte[] reply, List<Effect> effects, long bytes, String refusal) {}
+    public record Result(State state, byte[] reply, List<Effect> effects, long bytes, String refusal) {
+        /** When a timer is due after this call, and what it calls; empty if it is not scheduled. */
+        public Optional<String> timer(String timerId) {
+            return Optional.ofNullable(state.rows().get(TableFormat.TIMERS.encodeKey(timerId)))
+                    .map(row -> new String(row, StandardCharsets.UTF_8));
+        }
+    }
 
     /** @throws RuntimeException if the rules or the database have failed */
     public Result run(Function<Transaction, ?> rules) {

@@ -11,6 +11,8 @@ import dev.seaworthy.typed.runtime.Execution;
 import dev.seaworthy.typed.runtime.Reply;
 import dev.seaworthy.typed.runtime.RulesFailedException;
 import dev.seaworthy.typed.runtime.ServiceMethod;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -36,7 +38,15 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
                 : checks.specification().apply((Transaction) Proxy.newProxyInstance(
                         Transaction.class.getClassLoader(),
                         new Class<?>[] {Transaction.class},
-                        (proxy, method, arguments) -> method.invoke(transaction, arguments)));
+                        (proxy, method, arguments) -> callTransaction(method, arguments)));
+    }
+
+    private Object callTransaction(Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(transaction, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
     }
 
     @Override
@@ -89,14 +99,21 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
         }
         for (Effect effect : expected.effects()) {
             if (!result.effects().contains(effect)) {
-                throw new ViolationException(
-                        Specification.AS_SPECIFIED,
-                        "MISSING_EFFECT",
-                        CallFormatter.format(execution.invocation()) + " lacks the effect " + effect + ", and has "
-                                + result.effects(),
-                        null);
+                throw missingEffect(execution, effect + ", and has " + result.effects());
+            } else if (effect instanceof Effect.Schedule timer
+                    && expected.timer(timer.timerId()).isPresent()
+                    && !expected.timer(timer.timerId()).equals(result.timer(timer.timerId()))) {
+                throw missingEffect(
+                        execution,
+                        effect + " with " + expected.timer(timer.timerId()).orElseThrow() + ", and has it with "
+                                + result.timer(timer.timerId()).orElse("a cancellation"));
             }
         }
+    }
+
+    private static ViolationException missingEffect(Execution execution, String what) {
+        String story = CallFormatter.format(execution.invocation()) + " lacks the effect " + what;
+        return new ViolationException(Specification.AS_SPECIFIED, "MISSING_EFFECT", story, null);
     }
 
     private Execution.Result runSpecification(Execution execution, Reply actual) {

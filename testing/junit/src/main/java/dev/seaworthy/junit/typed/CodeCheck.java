@@ -14,7 +14,7 @@ import java.util.spi.ToolProvider;
  * replicas share one process, and agree on whether a deadline is before {@code Instant.now()}. Stateless.
  */
 final class CodeCheck {
-    private static final Pattern METHOD = Pattern.compile("^  \\S.*?(?:lambda\\$)?(\\w+)(?:\\$\\d+)?(?:\\(| \\{)");
+    private static final Pattern METHOD = Pattern.compile("^  (?=\\S).*?(?:lambda\\$)?(\\w+)(?:\\$\\d+)?(?:\\(| \\{)");
     private static final Pattern FORBIDDEN = Pattern.compile("Method java/(?:\\w+/)+("
             + "\\w+\\.now(?!:\\(Ljava/time/Clock)|Clock\\.system\\w*"
             + "|System\\.(?:currentTimeMillis|getenv|getProperty)"
