@@ -175,9 +175,15 @@ class ReleasedDataTest {
         }
     }
 
-    @Test
-    void scenarioOfHostsIsReplayed() {
-        Shell.run("replay", FOURTH.resolve("scenario-groups.json").toString()).expect(0);
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void scenarioOfHostsIsReplayed(String release) {
+        Shell.run(
+                        "replay",
+                        FILES.resolveSibling(release)
+                                .resolve("scenario-groups.json")
+                                .toString())
+                .expect(0);
     }
 
     @ParameterizedTest
