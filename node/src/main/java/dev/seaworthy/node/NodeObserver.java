@@ -177,6 +177,11 @@ final class NodeObserver implements ReplicaObserver {
     }
 
     @Override
+    public void onStamped(byte[] proposed, byte[] stamped) {
+        next.onStamped(proposed, stamped);
+    }
+
+    @Override
     public void onRefused(Reason reason) {
         counters.onRefused(reason);
         next.onRefused(reason);

@@ -123,6 +123,20 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         refuseBadOptions();
         HistoryCheck check = asked();
+        try {
+            return checkAll(check);
+        } catch (BadInputException bad) {
+            throw bad;
+        } catch (RuntimeException thrown) {
+            // Reports ask the model to describe operations, too.
+            throw check.model()
+                    .own()
+                    .<RuntimeException>map(it -> ModelLoader.failureOf(it, thrown))
+                    .orElse(thrown);
+        }
+    }
+
+    private int checkAll(HistoryCheck check) {
         List<CheckReport> reports = new ArrayList<>();
         boolean unreadable = false;
         PrintWriter out = spec.commandLine().getOut();

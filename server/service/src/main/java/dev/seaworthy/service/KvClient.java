@@ -88,7 +88,12 @@ public final class KvClient implements AutoCloseable {
         Optional<LoginInterceptor> login = options.user().map(LoginInterceptor::new);
         endpoints = options.members().stream().map(HostPort::parse).distinct().toList();
         timeout = options.timeout();
-        endpoints.forEach(it -> channels.put(it, GrpcEndpoints.connect(it, options.security(), login, network)));
+        try {
+            endpoints.forEach(it -> channels.put(it, GrpcEndpoints.connect(it, options.security(), login, network)));
+        } catch (RuntimeException e) {
+            closeNetwork();
+            throw e;
+        }
         loop = loopFor(List.copyOf(channels.entrySet()));
     }
 

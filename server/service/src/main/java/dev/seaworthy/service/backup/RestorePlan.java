@@ -182,7 +182,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         }
     }
 
-    private FormationOptions applyTo(FormationOptions configured) {
+    FormationOptions applyTo(FormationOptions configured) {
         MemberList list = members.map(it -> MemberList.of(it.self(), it.peers(), it.token()))
                 .orElse(configured.members());
         long listDigest = new Digest()
@@ -198,6 +198,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
                         ? configured.routes()
                         : members.orElseThrow().peers(),
                 configured.tls(),
-                configured.plaintextAnywhere());
+                configured.plaintextAnywhere(),
+                configured.port());
     }
 }

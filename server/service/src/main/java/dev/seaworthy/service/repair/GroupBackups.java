@@ -82,8 +82,12 @@ public final class GroupBackups implements AutoCloseable {
                 hosts,
                 timeout,
                 it -> new GroupSave(group, /* allowStale= */ false, new Outcomes()).fromHosts(it, part));
-        BackupFiles.verify(part, BackupProgress.NONE);
-        Directories.rename(part, target);
+        try {
+            BackupFiles.verify(part, BackupProgress.NONE);
+            Directories.rename(part, target);
+        } finally {
+            Directories.delete(part);
+        }
     }
 
     /**

@@ -45,8 +45,8 @@ public final class StoppedMember implements AutoCloseable {
         try {
             if (salvage.isOfHost()) {
                 throw new StoreException(data
-                        + " belongs to a host of many groups: give --group or"
-                        + " --all-groups; to recover its catalog, give --group 0");
+                        + " belongs to a host of many groups. To save it, give --group or --all-groups. To recover its"
+                        + " catalog, give --group 0; other groups are recovered on running hosts, without --data");
             }
             RuntimeMarker.requireUnlessDamaged(data, RuntimeMarker.SERVER);
             copy = salvage.ofMember();

@@ -14,7 +14,9 @@ import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.formation.FormationOptions;
+import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LogStoreKind;
@@ -59,6 +61,18 @@ class RestorePlanTest {
         assertEquals(
                 Optional.empty(),
                 new MemberBootstrap(options, peers.get(1L), true, LogStoreKind.LEVELDB, Optional.empty()).run());
+    }
+
+    @Test
+    void restoreKeepsTheSettingsOfThePeerPort() {
+        TreeMap<Long, HostPort> peers = new TreeMap<>(Map.of(1L, HostPort.anyLoopback()));
+        PeerPortOptions port = new PeerPortOptions(List.of(HostPort.anyLoopback()), AllowedNames.ANY, true);
+        FormationOptions configured = new FormationOptions(
+                home, MemberList.of(1, peers, ""), peers.get(1L), peers, Optional.empty(), false, port);
+
+        assertEquals(
+                port,
+                new RestorePlan("", 0, Optional.empty()).applyTo(configured).port());
     }
 
     @Test
