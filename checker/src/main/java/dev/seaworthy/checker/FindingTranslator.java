@@ -32,14 +32,10 @@ record FindingTranslator<S>(HistoryPart partition, Model<S> model, int shift, In
 
     /** The indexes in the history of the operations with these numbers. */
     int[] indexes(int[] numbers) {
-        int[] indexes = new int[numbers.length];
-        int count = 0;
-        for (int number : numbers) {
-            if (number >= shift) {
-                indexes[count++] = operation(number).index();
-            }
-        }
-        return Arrays.copyOf(indexes, count);
+        return Arrays.stream(numbers)
+                .filter(number -> number >= shift)
+                .map(number -> operation(number).index())
+                .toArray();
     }
 
     private Operation operation(int number) {

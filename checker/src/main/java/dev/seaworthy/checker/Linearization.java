@@ -4,6 +4,7 @@ import dev.seaworthy.checker.time.StableSort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A sequential order that explains a history: every completed operation once, and those operations of unknown outcome
@@ -28,10 +29,7 @@ public final class Linearization {
         if (orders.size() == 1) {
             return new Linearization(history, orders.get(0));
         }
-        int count = 0;
-        for (int[] order : orders) {
-            count += order.length;
-        }
+        int count = orders.stream().mapToInt(order -> order.length).sum();
         int[] joined = new int[count];
         long[] moments = new long[history.size()];
         int place = 0;
@@ -59,11 +57,7 @@ public final class Linearization {
 
     /** The operations in the order in which they took effect. */
     public List<Operation> operations() {
-        ArrayList<Operation> operations = new ArrayList<>(order.length);
-        for (int index : order) {
-            operations.add(history.operation(index));
-        }
-        return operations;
+        return Arrays.stream(order).mapToObj(history::operation).collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** This order as a witness, which {@link WitnessChecker} can verify without a search. */

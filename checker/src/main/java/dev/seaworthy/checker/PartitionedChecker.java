@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Judges a history partition by partition and combines the results. A history is linearizable if and only if its part
@@ -60,24 +62,17 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
         }
 
         private List<Integer> all() {
-            List<Integer> all = new ArrayList<>();
-            for (int i = 0; i < results.length; i++) {
-                all.add(i);
-            }
-            return all;
+            return IntStream.range(0, results.length).boxed().toList();
         }
 
         private List<Integer> open() {
-            List<Integer> open = all();
-            open.removeIf(i -> results[i] != null && results[i].verdict() != Verdict.UNKNOWN);
-            return open;
+            return all().stream()
+                    .filter(i -> results[i] == null || results[i].verdict() == Verdict.UNKNOWN)
+                    .toList();
         }
 
         private long[] firstShares() {
-            double total = 0;
-            for (HistoryPart partition : partitions) {
-                total += partition.size();
-            }
+            double total = partitions.stream().mapToInt(HistoryPart::size).sum();
             long[] shares = new long[results.length];
             for (int i = 0; i < shares.length; i++) {
                 int size = partitions.get(i).size();
@@ -155,10 +150,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
         }
 
         private Linearization joinOrders() {
-            List<int[]> orders = new ArrayList<>();
-            for (PartitionResult result : results) {
-                orders.add(result.order());
-            }
+            List<int[]> orders = Stream.of(results).map(PartitionResult::order).toList();
             return Linearization.ofPartitions(history, orders);
         }
     }

@@ -53,9 +53,9 @@ final class QueueOrder {
 
     /** Returns whether there is an order. If not, {@link #first} and {@link #second} contradict each other. */
     boolean find() {
-        int[] byEnqueueBegin = sorted(enqueueBegins);
-        int[] byEnqueueEnd = sorted(enqueueEnds);
-        int[] byDequeueEnd = sorted(dequeueEnds);
+        int[] byEnqueueBegin = StableSort.orderOf(enqueueBegins);
+        int[] byEnqueueEnd = StableSort.orderOf(enqueueEnds);
+        int[] byDequeueEnd = StableSort.orderOf(dequeueEnds);
         // Values whose enqueue no other enqueue precedes; the one whose dequeue began first is on top.
         PriorityQueue<Integer> candidates = new PriorityQueue<>((a, b) -> dequeueBegins[a] == dequeueBegins[b]
                 ? Integer.compare(a, b)
@@ -119,7 +119,7 @@ final class QueueOrder {
     /** The maximal periods during which the queue cannot have been empty, ascending. Both ends are exclusive. */
     long[][] occupied() {
         List<long[]> periods = new ArrayList<>();
-        for (int value : sorted(enqueueEnds)) {
+        for (int value : StableSort.orderOf(enqueueEnds)) {
             long from = enqueueEnds[value];
             long to = dequeueBegins[value];
             long[] last = periods.isEmpty() ? null : periods.get(periods.size() - 1);
@@ -140,7 +140,7 @@ final class QueueOrder {
         List<Integer> occupants = new ArrayList<>();
         long reached = begin;
         int longest = -1;
-        for (int value : sorted(enqueueEnds)) {
+        for (int value : StableSort.orderOf(enqueueEnds)) {
             if (enqueueEnds[value] >= reached) {
                 occupants.add(longest);
                 reached = dequeueBegins[longest];
@@ -154,14 +154,5 @@ final class QueueOrder {
         }
         occupants.add(longest);
         return occupants;
-    }
-
-    private int[] sorted(long[] keys) {
-        int[] values = new int[size];
-        for (int i = 0; i < size; i++) {
-            values[i] = i;
-        }
-        StableSort.sort(values, size, keys, new int[size]);
-        return values;
     }
 }

@@ -273,11 +273,9 @@ final class QueuePartition<S> {
             }
         }
         StableSort.sort(places, count, moments, new int[count]);
-        int[] indexes = new int[count];
-        for (int i = 0; i < count; i++) {
-            indexes[i] = operation(places[i]).index();
-        }
-        return indexes;
+        return Arrays.stream(places, 0, count)
+                .map(place -> operation(place).index())
+                .toArray();
     }
 
     private PartitionResult refuted(Rule rule, List<Integer> one, List<Integer> other) {

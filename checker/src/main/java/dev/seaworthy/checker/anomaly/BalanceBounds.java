@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * Checks that each read of a number lies between the least and the greatest sum that its changes allow: those that had
@@ -53,8 +54,8 @@ public final class BalanceBounds {
      * @throws ArithmeticException if a sum exceeds 64 bits
      */
     public Anomaly check(Long initial) {
-        TreeMap<Long, Sums> invoked = sums(true);
-        TreeMap<Long, Sums> completed = sums(false);
+        TreeMap<Long, Sums> invoked = sums(Operation::invocation);
+        TreeMap<Long, Sums> completed = sums(Operation::completion);
         // The bounds on the initial value, with the reads that have set them.
         Entry atLeast = new Entry(null, initial == null ? Long.MIN_VALUE : initial);
         Entry atMost = new Entry(null, initial == null ? Long.MAX_VALUE : initial);
@@ -102,9 +103,9 @@ public final class BalanceBounds {
     }
 
     /** By time, the sums of the negative and of the positive changes that were invoked, or that had completed. */
-    private TreeMap<Long, Sums> sums(boolean byInvocation) {
+    private TreeMap<Long, Sums> sums(ToLongFunction<Operation> time) {
         List<Entry> sorted = new ArrayList<>(changes);
-        sorted.sort(Comparator.comparingLong(it -> time(it, byInvocation)));
+        sorted.sort(Comparator.comparingLong(it -> time.applyAsLong(it.operation())));
         TreeMap<Long, Sums> sums = new TreeMap<>();
         Sums last = new Sums(0, 0);
         sums.put(Long.MIN_VALUE, last);
@@ -112,15 +113,9 @@ public final class BalanceBounds {
             last = new Sums(
                     Math.addExact(last.least(), Math.min(0, change.amount())),
                     Math.addExact(last.most(), Math.max(0, change.amount())));
-            sums.put(time(change, byInvocation), last);
+            sums.put(time.applyAsLong(change.operation()), last);
         }
         return sums;
-    }
-
-    private static long time(Entry change, boolean byInvocation) {
-        return byInvocation
-                ? change.operation().invocation()
-                : change.operation().completion();
     }
 
     /** @param reference the read that has fixed the bound; null if that follows from the initial value */

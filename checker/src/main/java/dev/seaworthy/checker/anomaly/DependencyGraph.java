@@ -43,13 +43,9 @@ final class DependencyGraph {
     DependencyGraph(List<Operation> operations) {
         this.operations = operations.size();
         nodes = this.operations;
-        int[] byCompletion = new int[nodes];
-        long[] completions = new long[nodes];
-        for (int i = 0; i < nodes; i++) {
-            byCompletion[i] = i;
-            completions[i] = operations.get(i).completion();
-        }
-        StableSort.sort(byCompletion, nodes, completions, new int[nodes]);
+        long[] completions =
+                operations.stream().mapToLong(Operation::completion).toArray();
+        int[] byCompletion = StableSort.orderOf(completions);
         // One junction follows all that has completed so far.
         int past = NONE;
         int completed = 0;

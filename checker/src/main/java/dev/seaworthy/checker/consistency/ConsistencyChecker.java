@@ -39,14 +39,10 @@ public final class ConsistencyChecker {
         List<LevelResult> sessions = new ArrayList<>();
         boolean isUnderstood = ValueModels.supports(model);
         if (isUnderstood && SessionGuarantees.memoryBytes(history.size()) > budget.memoryMaxBytes()) {
-            for (ConsistencyLevel level : SESSION_LEVELS) {
-                sessions.add(LevelResult.unknown(level, NO_MEMORY));
-            }
+            SESSION_LEVELS.forEach(level -> sessions.add(LevelResult.unknown(level, NO_MEMORY)));
         } else if (isUnderstood) {
             SessionGuarantees orders = new SessionGuarantees(history, model);
-            for (ConsistencyLevel level : SESSION_LEVELS) {
-                sessions.add(orders.check(level));
-            }
+            SESSION_LEVELS.forEach(level -> sessions.add(orders.check(level)));
         }
         List<LevelResult> results = new ArrayList<>();
         results.add(sequential(history, model, budget, isOver, sessions));

@@ -111,9 +111,7 @@ final class SequentialSearch<S> {
         }
         configurationBytes = operations.size() / Byte.SIZE + 8L * states.size() + BYTES_PER_CONFIGURATION;
         held = memoryBytes(history.size());
-        for (Operation operation : operations) {
-            completedLeft += operation.isOk() ? 1 : 0;
-        }
+        completedLeft = (int) operations.stream().filter(Operation::isOk).count();
     }
 
     /** The approximate memory of a search over this many operations before it begins. */
@@ -128,9 +126,7 @@ final class SequentialSearch<S> {
             Integer number = numbers.putIfAbsent(key, numbers.size());
             partition[i] = number == null ? numbers.size() - 1 : number;
         }
-        for (int i = 0; i < numbers.size(); i++) {
-            states.add(model.initial());
-        }
+        numbers.forEach((key, number) -> states.add(model.initial()));
     }
 
     private void findOrderOfProcesses(History history) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.checker.consistency;
 
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.search.IntGroups;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,36 +114,26 @@ final class ValueOrder {
      * paths between cycles.
      */
     private BitSet between(int[] before) {
-        int[] from = new int[before.length + 1];
+        List<Edge> remaining = new ArrayList<>();
         int[] after = new int[before.length];
         BitSet left = new BitSet(before.length);
         for (int node = 0; node < before.length; node++) {
             if (before[node] > 0) {
                 left.set(node);
                 after[node] = edges.get(node).size();
-                edges.get(node).forEach(edge -> from[edge.to + 1]++);
+                remaining.addAll(edges.get(node));
             }
         }
-        for (int node = 0; node < before.length; node++) {
-            from[node + 1] += from[node];
-        }
-        int[] predecessors = new int[from[before.length]];
-        int[] next = from.clone();
+        IntGroups incoming = new IntGroups(remaining.size(), before.length, i -> remaining.get(i).to);
         ArrayDeque<Integer> ends = new ArrayDeque<>();
-        for (int node = left.nextSetBit(0); node >= 0; node = left.nextSetBit(node + 1)) {
-            for (Edge edge : edges.get(node)) {
-                predecessors[next[edge.to]++] = node;
-            }
-            if (after[node] == 0) {
-                ends.add(node);
-            }
-        }
+        left.stream().filter(node -> after[node] == 0).forEach(ends::add);
         while (!ends.isEmpty()) {
             int end = ends.remove();
             left.clear(end);
-            for (int i = from[end]; i < from[end + 1]; i++) {
-                if (--after[predecessors[i]] == 0) {
-                    ends.add(predecessors[i]);
+            for (int at = incoming.from(end); at < incoming.to(end); at++) {
+                int predecessor = remaining.get(incoming.at(at)).from;
+                if (--after[predecessor] == 0) {
+                    ends.add(predecessor);
                 }
             }
         }

@@ -2,9 +2,9 @@ package dev.seaworthy.checker.edn;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.time.StableSort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -96,13 +96,8 @@ public final class EdnHistoryWriter {
     }
 
     private int[] completionsByTime() {
-        Operation[] operations = history.operations().toArray(new Operation[0]);
-        Arrays.sort(operations, (a, b) -> Long.compare(a.completion(), b.completion()));
-        int[] indexes = new int[operations.length];
-        for (int i = 0; i < indexes.length; i++) {
-            indexes[i] = operations[i].index();
-        }
-        return indexes;
+        return StableSort.orderOf(
+                history.operations().stream().mapToLong(Operation::completion).toArray());
     }
 
     private void freeProcess(Operation before, Operation operation, boolean[] written) throws IOException {

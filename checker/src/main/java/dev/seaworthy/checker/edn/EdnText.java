@@ -1,6 +1,7 @@
 package dev.seaworthy.checker.edn;
 
 import dev.seaworthy.checker.Keyword;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -66,10 +67,7 @@ public final class EdnText {
             } else if (c == '\n') {
                 text.append("\\n");
             } else if (c < FIRST_PRINTABLE || Character.isSurrogate(c)) {
-                text.append("\\u");
-                for (int shift = 12; shift >= 0; shift -= 4) {
-                    text.append(Character.forDigit((c >> shift) & 0xF, 16));
-                }
+                text.append("\\u").append(HexFormat.of().toHexDigits(c));
             } else {
                 text.append(c);
             }

@@ -60,11 +60,9 @@ public final class Unordered {
     }
 
     private static int compareLists(List<?> one, List<?> other) {
-        int order = Integer.compare(one.size(), other.size());
-        for (int i = 0; order == 0 && i < one.size(); i++) {
-            order = compare(one.get(i), other.get(i));
-        }
-        return order;
+        return one.size() != other.size()
+                ? Integer.compare(one.size(), other.size())
+                : Arrays.compare(one.toArray(), other.toArray(), Unordered::compare);
     }
 
     private static int rank(Object value) {

@@ -6,10 +6,10 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Verdict;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The partition that stops being linearizable first.
@@ -53,14 +53,8 @@ record EarliestViolation<S>(List<Operation> operations, ShortestPrefix<S> prefix
     }
 
     private static Map<Object, List<Operation>> partitions(History history, Model<?> model) {
-        Map<Object, List<Operation>> partitions = new LinkedHashMap<>();
-        for (Operation operation : history.operations()) {
-            if (operation.isOk() || operation.isInfo() && !model.isReadOnly(operation)) {
-                partitions
-                        .computeIfAbsent(model.partitionOf(operation), key -> new ArrayList<>())
-                        .add(operation);
-            }
-        }
-        return partitions;
+        return history.operations().stream()
+                .filter(it -> it.isOk() || it.isInfo() && !model.isReadOnly(it))
+                .collect(Collectors.groupingBy(model::partitionOf, LinkedHashMap::new, Collectors.toList()));
     }
 }

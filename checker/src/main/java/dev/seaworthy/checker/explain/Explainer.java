@@ -9,6 +9,7 @@ import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Refutation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -165,8 +166,7 @@ public final class Explainer {
             Operation original = history.operation(operation.index());
             culprits.add(new Culprit(original, model.describe(original), operation.isInfo()));
         }
-        culprits.sort(
-                (a, b) -> Integer.compare(a.operation().index(), b.operation().index()));
+        culprits.sort(Comparator.comparingInt(it -> it.operation().index()));
         return culprits;
     }
 

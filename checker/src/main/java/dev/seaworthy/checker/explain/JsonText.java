@@ -1,29 +1,21 @@
 package dev.seaworthy.checker.explain;
 
 import java.util.Collection;
+import java.util.HexFormat;
 
 /** Writes JSON that is safe inside a script element: it cannot begin a tag or a comment. Not thread-safe. */
 public final class JsonText {
-    private static final String HEX = "0123456789abcdef";
-
     private final StringBuilder text = new StringBuilder();
     private boolean needsComma;
 
     /** Begins an object, which {@link #endObject} ends; its members are names, each followed by a value. */
     public JsonText beginObject() {
-        return begin('{');
+        return append("{", /* isValue= */ false);
     }
 
     /** Begins an array, which {@link #endArray} ends. */
     public JsonText beginArray() {
-        return begin('[');
-    }
-
-    private JsonText begin(char bracket) {
-        separate();
-        text.append(bracket);
-        needsComma = false;
-        return this;
+        return append("[", /* isValue= */ false);
     }
 
     /** Ends the innermost object. */
@@ -44,39 +36,22 @@ public final class JsonText {
 
     /** Writes the name of the next member. */
     public JsonText name(String name) {
-        separate();
-        quote(name);
-        text.append(':');
-        needsComma = false;
-        return this;
+        return append(quoted(name) + ':', /* isValue= */ false);
     }
 
     /** Writes a string, or null. */
     public JsonText value(String value) {
-        separate();
-        if (value == null) {
-            text.append("null");
-        } else {
-            quote(value);
-        }
-        needsComma = true;
-        return this;
+        return append(value == null ? "null" : quoted(value), /* isValue= */ true);
     }
 
     /** Writes a number. */
     public JsonText value(long value) {
-        separate();
-        text.append(value);
-        needsComma = true;
-        return this;
+        return append(Long.toString(value), /* isValue= */ true);
     }
 
     /** Writes a boolean. */
     public JsonText value(boolean value) {
-        separate();
-        text.append(value);
-        needsComma = true;
-        return this;
+        return append(Boolean.toString(value), /* isValue= */ true);
     }
 
     /** Writes an array of strings. */
@@ -86,29 +61,26 @@ public final class JsonText {
         return endArray();
     }
 
-    private void separate() {
-        if (needsComma) {
-            text.append(',');
-        }
+    private JsonText append(String token, boolean isValue) {
+        text.append(needsComma ? "," : "").append(token);
+        needsComma = isValue;
+        return this;
     }
 
-    private void quote(String value) {
-        text.append('"');
+    private static String quoted(String value) {
+        StringBuilder quoted = new StringBuilder("\"");
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             boolean half = Character.isSurrogate(c) && !isPaired(value, i);
             if (c == '"' || c == '\\') {
-                text.append('\\').append(c);
+                quoted.append('\\').append(c);
             } else if (c == '<' || c == '>' || c == '&' || ControlCharacters.isOne(c) || half) {
-                text.append("\\u");
-                for (int shift = 12; shift >= 0; shift -= 4) {
-                    text.append(HEX.charAt(c >> shift & 15));
-                }
+                quoted.append("\\u").append(HexFormat.of().toHexDigits(c));
             } else {
-                text.append(c);
+                quoted.append(c);
             }
         }
-        text.append('"');
+        return quoted.append('"').toString();
     }
 
     private static boolean isPaired(String value, int at) {

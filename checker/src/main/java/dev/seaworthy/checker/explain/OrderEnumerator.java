@@ -44,11 +44,7 @@ final class OrderEnumerator<S> {
             seen.clear();
             explore(start, start, new BitSet());
         }
-        List<AttemptedOrder> attempts = new ArrayList<>();
-        for (Tried<S> end : furthest) {
-            attempts.add(toAttempt(end, originals));
-        }
-        return attempts;
+        return furthest.stream().map(end -> toAttempt(end, originals)).toList();
     }
 
     private void explore(S start, S state, BitSet placed) {
@@ -98,13 +94,11 @@ final class OrderEnumerator<S> {
     }
 
     private void remember(S start, BitSet placed) {
-        int completed = 0;
-        for (int i = placed.nextSetBit(0); i >= 0; i = placed.nextSetBit(i + 1)) {
-            completed += part.operations().get(i).isOk() ? 1 : 0;
-        }
+        int completed = (int)
+                placed.stream().filter(i -> part.operations().get(i).isOk()).count();
         List<Integer> now = new ArrayList<>(order);
         for (Tried<S> other : furthest) {
-            if (other.order.equals(now) && (now.isEmpty() ? other.start.equals(start) : true)) {
+            if (other.order.equals(now) && (!now.isEmpty() || other.start.equals(start))) {
                 return;
             }
         }

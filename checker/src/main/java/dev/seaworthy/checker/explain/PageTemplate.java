@@ -8,9 +8,13 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Fills in HTML templates. Stateless. */
 public final class PageTemplate {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(.*?)}}", Pattern.DOTALL);
+
     private PageTemplate() {}
 
     /** Reads a resource in the package of this class. */
@@ -28,39 +32,23 @@ public final class PageTemplate {
      * @throws IllegalArgumentException if there is no such part
      */
     public static String fill(String template, Map<String, String> parts) {
-        StringBuilder page = new StringBuilder();
-        int at = 0;
-        int open = template.indexOf("{{");
-        while (open >= 0) {
-            int close = template.indexOf("}}", open);
-            String name = template.substring(open + 2, close);
-            String part = parts.get(name);
+        return PLACEHOLDER.matcher(template).replaceAll(placeholder -> {
+            String part = parts.get(placeholder.group(1));
             if (part == null) {
-                throw new IllegalArgumentException("the page asks for " + name);
+                throw new IllegalArgumentException("the page asks for " + placeholder.group(1));
             }
-            page.append(template, at, open).append(part);
-            at = close + 2;
-            open = template.indexOf("{{", at);
-        }
-        return page.append(template, at, template.length()).toString();
+            return Matcher.quoteReplacement(part);
+        });
     }
 
     /** Escapes text for use in HTML, between tags or in a quoted attribute. Control characters are spelled out. */
     public static String escape(String raw) {
-        String text = ControlCharacters.spelledOut(raw, "\n\t");
-        StringBuilder escaped = new StringBuilder(text.length() + 16);
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '&' -> escaped.append("&amp;");
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '"' -> escaped.append("&quot;");
-                case '\'' -> escaped.append("&#39;");
-                default -> escaped.append(c);
-            }
-        }
-        return escaped.toString();
+        return ControlCharacters.spelledOut(raw, "\n\t")
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
     }
 
     /** The hash by which a content security policy allows an element with exactly this text. */

@@ -116,9 +116,7 @@ final class PossibleStates<S> {
     }
 
     private List<S> distinctStates() {
-        LinkedHashSet<S> distinct = new LinkedHashSet<>();
-        now.forEach(configuration -> distinct.add(configuration.state()));
-        return new ArrayList<>(distinct);
+        return now.stream().map(Configuration::state).distinct().toList();
     }
 
     private List<Operation> settled() {

@@ -70,9 +70,7 @@ final class Reductions<S> {
 
     /** Removes this value and all values derived from it. Only for operations that depend on values alone. */
     SubHistory<S> withoutValue(SubHistory<S> part, Object value) {
-        LinkedHashSet<Object> gone = new LinkedHashSet<>();
-        gone.add(value);
-        return withoutValues(part, gone);
+        return withoutValues(part, new LinkedHashSet<>(List.of(value)));
     }
 
     /** Removes these values and all values derived from them. Only for operations that depend on values alone. */
@@ -85,12 +83,10 @@ final class Reductions<S> {
                 grew |= action.kind() == Kind.REPLACE && gone.contains(action.expected()) && gone.add(action.value());
             }
         }
-        List<Operation> kept = new ArrayList<>(part.operations());
-        kept.removeIf(operation -> {
+        return part.without(operation -> {
             RegisterAction action = ValueModels.actionOf(operation);
             return action.kind() == Kind.DIFFERS || gone.contains(action.expected()) || gone.contains(action.value());
         });
-        return part.with(kept);
     }
 
     /**
@@ -106,22 +102,18 @@ final class Reductions<S> {
             }
             asked.add(action.expected());
         }
-        List<Operation> kept = new ArrayList<>(part.operations());
-        kept.removeIf(operation -> {
+        return part.without(operation -> {
             RegisterAction action = ValueModels.actionOf(operation);
             boolean mayGo = operation.isInfo() || !onlyOptional;
             boolean changesNothing = operation.isInfo() && action.kind() == Kind.READ;
             return changesNothing || mayGo && action.kind() == Kind.WRITE && !asked.contains(action.value());
         });
-        return part.with(kept);
     }
 
     /** Removes all operations about these elements. The part must start from the initial state. */
     SubHistory<S> withoutElements(SubHistory<S> part, LinkedHashSet<Object> gone) {
-        List<Operation> kept = new ArrayList<>(part.operations());
-        kept.removeIf(
+        return part.without(
                 operation -> model.elementOf(operation).filter(gone::contains).isPresent());
-        return part.with(kept);
     }
 
     /** Keeps what follows this moment, given the states that are possible then. */
@@ -145,11 +137,9 @@ final class Reductions<S> {
     SubHistory<S> anyStart(SubHistory<S> part) {
         LinkedHashSet<Object> states = new LinkedHashSet<>();
         for (Operation operation : part.operations()) {
-            Object required = ValueModels.actionOf(operation).expected();
-            if (required != null) {
-                states.add(required);
-            }
+            states.add(ValueModels.actionOf(operation).expected());
         }
+        states.remove(null);
         states.add(ANOTHER);
         return new SubHistory<>(part.operations(), InitialCondition.Kind.ANY, asStates(states));
     }
@@ -157,9 +147,7 @@ final class Reductions<S> {
     /** The states of {@link ValueModels} are the value itself or ABSENT. */
     @SuppressWarnings("unchecked")
     private List<S> asStates(LinkedHashSet<Object> values) {
-        List<S> states = new ArrayList<>();
-        values.forEach(value -> states.add((S) value));
-        return states;
+        return (List<S>) List.copyOf(values);
     }
 
     /** The state in words. */

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /**
  * Finds the first completion at which a partition's history fails.
@@ -88,14 +87,12 @@ final class ShortestPrefix<S> {
     /** The conflict of a check of these operations, which has numbered them anew, with their own indexes. */
     static Conflict inHistory(CheckResult result, List<Operation> checked) {
         Conflict found = result.conflict().orElseThrow();
-        UnaryOperator<List<Operation>> originals =
-                all -> all.stream().map(it -> checked.get(it.index())).toList();
         Refutation old = found.refutation();
         return new Conflict(
                 found.partition(),
-                originals.apply(found.operations()),
+                originals(checked, found.operations()),
                 found.sentence(),
-                new Refutation(old.rule(), originals.apply(old.one()), originals.apply(old.other())),
+                new Refutation(old.rule(), originals(checked, old.one()), originals(checked, old.other())),
                 found.anomaly());
     }
 
@@ -152,7 +149,7 @@ final class ShortestPrefix<S> {
         }
         if (result.isLinearizable()) {
             holds = at;
-            longest = originals(prefix, result);
+            longest = originals(prefix, result.linearization().orElseThrow().operations());
         } else {
             fails = at;
             failing = prefix;
@@ -161,10 +158,8 @@ final class ShortestPrefix<S> {
         return true;
     }
 
-    private static List<Operation> originals(List<Operation> prefix, CheckResult result) {
-        List<Operation> order = new ArrayList<>();
-        result.linearization().orElseThrow().operations().forEach(o -> order.add(prefix.get(o.index())));
-        return order;
+    private static List<Operation> originals(List<Operation> checked, List<Operation> renumbered) {
+        return renumbered.stream().map(it -> checked.get(it.index())).toList();
     }
 
     /** The operations invoked by this time. Those that had not completed are open; reads among them are omitted. */
@@ -196,13 +191,9 @@ final class ShortestPrefix<S> {
      * The operation whose completion ends the failing prefix; if several completed at that time, the one invoked last.
      */
     Operation last() {
-        Operation last = null;
-        for (Operation operation : failing) {
-            if (operation.completion() == completions[fails]) {
-                last = operation;
-            }
-        }
-        return last;
+        return failing.stream()
+                .filter(it -> it.completion() == completions[fails])
+                .reduce(null, (earlier, later) -> later);
     }
 
     /** A linearization of the prefix up to the previous completion; empty if none was found. */

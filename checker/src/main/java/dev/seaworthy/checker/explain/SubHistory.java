@@ -4,8 +4,8 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Outcome;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Some operations of one partition, in order of invocation, together with an assumption about the state before them.
@@ -28,6 +28,10 @@ record SubHistory<S>(List<Operation> operations, InitialCondition.Kind start, Li
         return new SubHistory<>(others, start, states);
     }
 
+    SubHistory<S> without(Predicate<Operation> isRemoved) {
+        return with(operations.stream().filter(isRemoved.negate()).toList());
+    }
+
     int size() {
         return operations.size();
     }
@@ -41,18 +45,12 @@ record SubHistory<S>(List<Operation> operations, InitialCondition.Kind start, Li
 
     /** The distinct completion times, ascending. */
     static long[] completions(List<Operation> operations) {
-        long[] times = operations.stream()
+        return operations.stream()
                 .filter(Operation::isOk)
                 .mapToLong(Operation::completion)
                 .sorted()
+                .distinct()
                 .toArray();
-        int count = 0;
-        for (long time : times) {
-            if (count == 0 || times[count - 1] != time) {
-                times[count++] = time;
-            }
-        }
-        return Arrays.copyOf(times, count);
     }
 
     /** These operations as a history of their own, renumbered. */

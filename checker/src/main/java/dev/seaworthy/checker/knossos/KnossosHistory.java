@@ -4,8 +4,10 @@ import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.edn.EdnText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** A translated partition in the format that Knossos reads: one vector of events in order of time. */
 final class KnossosHistory {
@@ -39,13 +41,11 @@ final class KnossosHistory {
     }
 
     private void write() {
-        List<Integer> completions = new ArrayList<>();
-        for (int i = 0; i < words.size(); i++) {
-            if (words.get(i).operation().isOk()) {
-                completions.add(i);
-            }
-        }
-        completions.sort((a, b) -> Long.compare(completion(a), completion(b)));
+        List<Integer> completions = IntStream.range(0, words.size())
+                .filter(word -> words.get(word).operation().isOk())
+                .boxed()
+                .sorted(Comparator.comparingLong(this::completion))
+                .toList();
         int next = 0;
         text.append('[');
         for (int i = 0; i < words.size(); i++) {

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -80,17 +79,16 @@ final class KnossosProcess {
         if (!settings.classPath().isEmpty()) {
             classPath = settings.classPath() + separator + classPath;
         }
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-Xmx" + settings.heapMaxMegabytes() + "m");
-        command.add("-Dfile.encoding=UTF-8");
-        command.add("-cp");
-        command.add(classPath);
-        command.add(KnossosMain.class.getName());
-        command.add(folder.resolve("histories").toString());
-        command.add(folder.resolve("answers").toString());
-        command.add(settings.algorithm().name());
-        command.add(Long.toString(settings.timeMaxMillis()));
-        return command;
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + settings.heapMaxMegabytes() + "m",
+                "-Dfile.encoding=UTF-8",
+                "-cp",
+                classPath,
+                KnossosMain.class.getName(),
+                folder.resolve("histories").toString(),
+                folder.resolve("answers").toString(),
+                settings.algorithm().name(),
+                Long.toString(settings.timeMaxMillis()));
     }
 }

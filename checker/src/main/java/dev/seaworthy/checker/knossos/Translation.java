@@ -31,12 +31,9 @@ record Translation(String model, List<KnossosOperation> words) {
      * @throws UntranslatableException if Knossos cannot express it
      */
     static <S> Translation of(List<Operation> operations, Model<S> model) throws UntranslatableException {
-        List<Operation> informative = new ArrayList<>();
-        for (Operation operation : operations) {
-            if (!operation.isFail() && !(operation.isInfo() && model.isReadOnly(operation))) {
-                informative.add(operation);
-            }
-        }
+        List<Operation> informative = operations.stream()
+                .filter(it -> !it.isFail() && !(it.isInfo() && model.isReadOnly(it)))
+                .toList();
         if (model instanceof RegisterLike<S> register) {
             return ofRegister(informative, register);
         }

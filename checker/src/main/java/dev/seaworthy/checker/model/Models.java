@@ -5,24 +5,25 @@ import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The built-in models. All are immutable and may be shared. */
 public final class Models {
-    private static final List<String> NAMES = List.of(
-            "register",
-            "cas-register",
-            "kv",
-            "multi-register",
-            "mutex",
-            "counter",
-            "fifo-queue",
-            "set",
-            "list-append",
-            "rw-register",
-            "bank",
-            "versioned-register",
-            "unique-ids");
+    private static final List<Map.Entry<String, Model<?>>> BY_NAME = List.of(
+            Map.entry("register", register()),
+            Map.entry("cas-register", casRegister()),
+            Map.entry("kv", keyValue()),
+            Map.entry("multi-register", multiRegister(0L)),
+            Map.entry("mutex", mutex()),
+            Map.entry("counter", counter()),
+            Map.entry("fifo-queue", fifoQueue()),
+            Map.entry("set", set()),
+            Map.entry("list-append", listAppend()),
+            Map.entry("rw-register", multiRegister(null)),
+            Map.entry("bank", bank()),
+            Map.entry("versioned-register", versionedRegister()),
+            Map.entry("unique-ids", uniqueIds()));
 
     private Models() {}
 
@@ -105,7 +106,7 @@ public final class Models {
 
     /** The names that {@link #named} accepts. */
     public static List<String> names() {
-        return NAMES;
+        return BY_NAME.stream().map(Map.Entry::getKey).toList();
     }
 
     /**
@@ -113,22 +114,10 @@ public final class Models {
      * rw-register unset.
      */
     public static Optional<Model<?>> named(String name) {
-        return switch (name) {
-            case "register" -> Optional.of(register());
-            case "cas-register" -> Optional.of(casRegister());
-            case "kv" -> Optional.of(keyValue());
-            case "multi-register" -> Optional.of(multiRegister(0L));
-            case "mutex" -> Optional.of(mutex());
-            case "counter" -> Optional.of(counter());
-            case "fifo-queue" -> Optional.of(fifoQueue());
-            case "set" -> Optional.of(set());
-            case "list-append" -> Optional.of(listAppend());
-            case "rw-register" -> Optional.of(multiRegister(null));
-            case "bank" -> Optional.of(bank());
-            case "versioned-register" -> Optional.of(versionedRegister());
-            case "unique-ids" -> Optional.of(uniqueIds());
-            default -> Optional.empty();
-        };
+        return BY_NAME.stream()
+                .filter(it -> name.equals(it.getKey()))
+                .findFirst()
+                .map(Map.Entry::getValue);
     }
 
     /**

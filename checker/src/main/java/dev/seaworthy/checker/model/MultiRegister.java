@@ -55,12 +55,10 @@ final class MultiRegister implements Model<ValueMap>, Analysis.Source {
 
     /** Whether a transaction certainly read a register that was not set. */
     static boolean sawUnset(Operation operation) {
-        for (Object part : operation.isOk() ? MicroOperation.allOf(operation) : List.of()) {
-            if (!isWrite(part) && MicroOperation.value(part).equals(Keyword.ABSENT)) {
-                return true;
-            }
-        }
-        return false;
+        return operation.isOk()
+                && MicroOperation.allOf(operation).stream()
+                        .anyMatch(part ->
+                                !isWrite(part) && MicroOperation.value(part).equals(Keyword.ABSENT));
     }
 
     @Override

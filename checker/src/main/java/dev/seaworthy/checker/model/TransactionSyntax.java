@@ -48,15 +48,9 @@ final class TransactionSyntax {
     }
 
     private static boolean isTransaction(Object value, MicroOperation change) {
-        if (!(value instanceof List<?> parts)) {
-            return false;
-        }
-        for (int i = 0; i < parts.size(); i++) {
-            MicroOperation kind = MicroOperation.of(parts.get(i));
-            if (kind != MicroOperation.READ && kind != change) {
-                return false;
-            }
-        }
-        return true;
+        return value instanceof List<?> parts
+                && parts.stream()
+                        .map(MicroOperation::of)
+                        .allMatch(kind -> kind == MicroOperation.READ || kind == change);
     }
 }

@@ -3,10 +3,8 @@ package dev.seaworthy.checker.record;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.edn.Unordered;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,10 +70,6 @@ public final class Values {
     }
 
     private static List<Object> list(Collection<?> values) {
-        List<Object> plain = new ArrayList<>(values.size());
-        for (Object value : values) {
-            plain.add(plain(value));
-        }
-        return Collections.unmodifiableList(plain);
+        return values.stream().map(Values::plain).toList();
     }
 }

@@ -184,12 +184,8 @@ public final class WindowRefutation {
             TreeMap<Integer, Integer> localKinds = new TreeMap<>();
             for (int i = 0; i < chosen.length; i++) {
                 int kind = problem.kinds()[chosen[i]];
-                Integer known = localKinds.get(kind);
-                if (known == null) {
-                    known = local.add(local(steps.need(kind)), local(steps.leave(kind)), local(steps.differ(kind)));
-                    localKinds.put(kind, known);
-                }
-                kinds[i] = known;
+                kinds[i] = localKinds.computeIfAbsent(
+                        kind, it -> local.add(local(steps.need(it)), local(steps.leave(it)), local(steps.differ(it))));
                 invokedAt[i] = intervals.invocation(chosen[i]);
                 completedAt[i] = isRequired(chosen[i]) ? intervals.completion(chosen[i]) : Intervals.NEVER_TIME;
             }

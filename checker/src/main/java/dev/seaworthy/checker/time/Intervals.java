@@ -1,5 +1,7 @@
 package dev.seaworthy.checker.time;
 
+import java.util.stream.IntStream;
+
 /**
  * When operations were invoked and completed, as ranks in the order of all these events. Immutable.
  *
@@ -52,18 +54,10 @@ public final class Intervals {
     }
 
     private static int[] completedInOrder(long[] completedAt) {
-        int count = 0;
-        for (long time : completedAt) {
-            count += time == NEVER_TIME ? 0 : 1;
-        }
-        int[] completed = new int[count];
-        int next = 0;
-        for (int i = 0; i < completedAt.length; i++) {
-            if (completedAt[i] != NEVER_TIME) {
-                completed[next++] = i;
-            }
-        }
-        StableSort.sort(completed, count, completedAt, new int[count]);
+        int[] completed = IntStream.range(0, completedAt.length)
+                .filter(i -> completedAt[i] != NEVER_TIME)
+                .toArray();
+        StableSort.sort(completed, completed.length, completedAt, new int[completed.length]);
         return completed;
     }
 

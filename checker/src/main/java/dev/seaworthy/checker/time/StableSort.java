@@ -1,10 +1,19 @@
 package dev.seaworthy.checker.time;
 
+import java.util.stream.IntStream;
+
 /**
  * Sorts indexes by a key each, without boxing. The sort is stable: a merge sort that is fast on nearly sorted input.
  */
 public final class StableSort {
     private StableSort() {}
+
+    /** Returns all indexes of {@code keys}, ordered by key and then by index. */
+    public static int[] orderOf(long[] keys) {
+        int[] indexes = IntStream.range(0, keys.length).toArray();
+        sort(indexes, keys.length, keys, new int[keys.length]);
+        return indexes;
+    }
 
     /**
      * Sorts the first {@code count} indexes so that {@code keys[indexes[i]]} ascends.

@@ -2,6 +2,7 @@ package dev.seaworthy.checker.zones;
 
 import static dev.seaworthy.checker.search.RegisterSteps.NONE;
 
+import dev.seaworthy.checker.search.IntGroups;
 import dev.seaworthy.checker.search.RegisterOperations;
 import dev.seaworthy.checker.time.Intervals;
 import java.util.Arrays;
@@ -92,10 +93,11 @@ final class ReadMap {
                 found[count++] = needs[i];
             }
         }
-        Replacements byNewValue = new Replacements(leaves);
+        IntGroups byNewValue = replacementsBy(leaves);
         while (count > 0) {
             int value = found[--count];
-            for (int i = byNewValue.first(value); i != NONE; i = byNewValue.next(i)) {
+            for (int at = byNewValue.from(value); at < byNewValue.to(value); at++) {
+                int i = byNewValue.at(at);
                 if (!needed[needs[i]]) {
                     needed[needs[i]] = true;
                     found[count++] = needs[i];
@@ -149,7 +151,7 @@ final class ReadMap {
         for (int value = 0; value < values; value++) {
             unknownLeft[value] = writers.unknownTo(value, Intervals.NEVER) - writers.unknownFrom(value);
         }
-        Replacements byOldValue = new Replacements(needs);
+        IntGroups byOldValue = replacementsBy(needs);
         int[] lost = new int[values];
         int count = 0;
         for (int value = 0; value < values; value++) {
@@ -160,7 +162,8 @@ final class ReadMap {
         boolean some = false;
         while (count > 0) {
             int value = lost[--count];
-            for (int i = byOldValue.first(value); i != NONE; i = byOldValue.next(i)) {
+            for (int at = byOldValue.from(value); at < byOldValue.to(value); at++) {
+                int i = byOldValue.at(at);
                 if (!hasCertainCandidate(i, after[i])) {
                     dropped[i] = true;
                     some = true;
@@ -174,27 +177,9 @@ final class ReadMap {
     }
 
     /** The compare-and-sets of unknown outcome that are not dropped, by one of their values. */
-    private final class Replacements {
-        private final int[] first = new int[values];
-        private final int[] next = new int[needs.length];
-
-        Replacements(int[] valueOf) {
-            Arrays.fill(first, NONE);
-            for (int i = needs.length - 1; i >= 0; i--) {
-                if (isUnknown(i) && !dropped[i] && needs[i] != NONE) {
-                    next[i] = first[valueOf[i]];
-                    first[valueOf[i]] = i;
-                }
-            }
-        }
-
-        int first(int value) {
-            return first[value];
-        }
-
-        int next(int operation) {
-            return next[operation];
-        }
+    private IntGroups replacementsBy(int[] valueOf) {
+        return new IntGroups(
+                needs.length, values, i -> isUnknown(i) && !dropped[i] && needs[i] != NONE ? valueOf[i] : NONE);
     }
 
     private boolean hasCandidate(int observer, int after) {

@@ -10,6 +10,7 @@ import dev.seaworthy.checker.search.SearchLimits;
 import dev.seaworthy.checker.time.Intervals;
 import dev.seaworthy.checker.time.StableSort;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The problem that remains when values written several times matter. Each chain becomes a single operation, which
@@ -34,27 +35,12 @@ final class ResidualProblem {
         this.map = map;
         this.chains = chains;
         this.layout = layout;
-        int[] found = new int[map.needs.length];
-        int count = 0;
-        for (int i = 0; i < found.length; i++) {
-            if (layout.isRaw(i)) {
-                found[count++] = i;
-            }
-        }
-        raw = Arrays.copyOf(found, count);
+        raw = IntStream.range(0, map.needs.length).filter(layout::isRaw).toArray();
     }
 
     /** Whether nothing remains, so that the chains can follow each other as laid out. */
     boolean isEmpty() {
-        if (raw.length > 0) {
-            return false;
-        }
-        for (int chain = 0; chain < chains.count(); chain++) {
-            if (chains.need(chain) != NONE) {
-                return false;
-            }
-        }
-        return true;
+        return raw.length == 0 && IntStream.range(0, chains.count()).allMatch(chain -> chains.need(chain) == NONE);
     }
 
     /** Searches for an order of the items. */
@@ -81,19 +67,13 @@ final class ResidualProblem {
                 completedAt[item] = layout.contractedCompletionAt(intervals.completion(operation));
             }
         }
-        items = new int[count];
-        Arrays.setAll(items, item -> item);
-        StableSort.sort(items, count, invokedAt, new int[count]);
+        items = StableSort.orderOf(invokedAt);
         Intervals contracted = new Intervals(sorted(invokedAt), sorted(completedAt));
         return numbered(contracted);
     }
 
     private long[] sorted(long[] times) {
-        long[] sorted = new long[times.length];
-        for (int i = 0; i < sorted.length; i++) {
-            sorted[i] = times[items[i]];
-        }
-        return sorted;
+        return Arrays.stream(items).mapToLong(item -> times[item]).toArray();
     }
 
     private RegisterOperations numbered(Intervals contracted) {

@@ -1,15 +1,14 @@
 package dev.seaworthy.checker.zones;
 
+import java.util.stream.IntStream;
+
 /** Disjoint sets of numbers that can only be joined. */
 final class UnionFind {
     private final int[] parents;
 
     /** Creates this many sets of one number each. */
     UnionFind(int size) {
-        parents = new int[size];
-        for (int i = 0; i < size; i++) {
-            parents[i] = i;
-        }
+        parents = IntStream.range(0, size).toArray();
     }
 
     /** The representative of the set that contains this number. */
@@ -26,10 +25,6 @@ final class UnionFind {
     void union(int one, int other) {
         int first = find(one);
         int second = find(other);
-        if (first < second) {
-            parents[second] = first;
-        } else {
-            parents[first] = second;
-        }
+        parents[Math.max(first, second)] = Math.min(first, second);
     }
 }
