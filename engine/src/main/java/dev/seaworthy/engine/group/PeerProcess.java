@@ -3,7 +3,6 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.core.Member;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** One process of another host, from its start until the next one, as this host sees it. Changed by {@link Peers}. */
@@ -57,12 +56,8 @@ final class PeerProcess {
 
     /** Queues unacknowledged resignations again. */
     void repeatResignations() {
-        int left = RESIGNATIONS_PER_HEARTBEAT_MAX;
-        for (Map.Entry<Long, Long> resignation : resignations.entrySet()) {
-            if (left-- == 0) {
-                return;
-            }
-            add(new Bundle.Resigned(resignation.getKey(), resignation.getValue()));
-        }
+        resignations.entrySet().stream()
+                .limit(RESIGNATIONS_PER_HEARTBEAT_MAX)
+                .forEach(it -> add(new Bundle.Resigned(it.getKey(), it.getValue())));
     }
 }

@@ -63,7 +63,7 @@ final class Applier {
      */
     Applier(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         this.ports = ports;
-        external = ReplicaExtension.find(extensions, ExternalState.class).orElse(NoExternalState.INSTANCE);
+        external = ReplicaExtension.find(extensions, ExternalState.class).orElse(ExternalState.NONE);
         listener = ReplicaExtension.find(extensions, ApplyListener.class).orElse(ApplyListener.NONE);
         work = IncrementalWork.of(ports.stateMachine());
         schedule = new SnapshotSchedule(options);

@@ -9,19 +9,28 @@ import java.util.function.Consumer;
  * background. A replica has at most one. Not part of the supported API.
  */
 public interface ExternalState extends ReplicaExtension {
+    /** The external state of a replica whose state machine holds everything. */
+    ExternalState NONE = host -> {};
+
     /**
      * Starts the work for the next committed entry, if there is any. Repeated in every run until it returns true.
      *
      * @param entries the entry and those after it, as far as they are committed, durable in the log and in memory
      * @return whether the state machine can now apply the entry
      */
-    boolean prepare(LogEntry next, Iterable<LogEntry> entries);
+    default boolean prepare(LogEntry next, Iterable<LogEntry> entries) {
+        return true;
+    }
 
     /** Takes over a query if it is for this state, and later calls the listener once. Returns false otherwise. */
-    boolean query(byte[] query, ReadOutcome.Listener listener);
+    default boolean query(byte[] query, ReadOutcome.Listener listener) {
+        return false;
+    }
 
     /** Whether so many entries wait to be applied that a leader must refuse proposals. */
-    boolean isBacklogged();
+    default boolean isBacklogged() {
+        return false;
+    }
 
     /** Whether recent checkpoints have failed, so that members which need one should get it from another leader. */
     default boolean cannotSendCheckpoints() {
@@ -39,7 +48,9 @@ public interface ExternalState extends ReplicaExtension {
     }
 
     /** Runs {@code save} when the log may be compacted up to the applied index. */
-    void beforeSnapshot(Runnable save);
+    default void beforeSnapshot(Runnable save) {
+        save.run();
+    }
 
     /** A snapshot up to this index was requested. Until it is saved, no log is kept for members that catch up. */
     default void onSnapshotRequested(long index) {}
@@ -50,5 +61,7 @@ public interface ExternalState extends ReplicaExtension {
      * @param senderTerm the term of that leader, which may have ended
      * @param listener gets false if that was abandoned, so that the snapshot must not be installed
      */
-    void catchUp(SnapshotMeta snapshot, long senderTerm, Consumer<Boolean> listener);
+    default void catchUp(SnapshotMeta snapshot, long senderTerm, Consumer<Boolean> listener) {
+        listener.accept(true);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.session;
 
 import dev.seaworthy.engine.core.Digest;
+import java.util.HexFormat;
 
 /**
  * A 128-bit digest of a whole state. Equal states have equal digests; different states are not expected to collide by
@@ -18,11 +19,6 @@ public record StateDigest(long high, long low) {
     /** Returns 32 hexadecimal digits. */
     @Override
     public String toString() {
-        return hex(high) + hex(low);
-    }
-
-    private static String hex(long value) {
-        String digits = Long.toHexString(value);
-        return "0".repeat(16 - digits.length()) + digits;
+        return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
     }
 }

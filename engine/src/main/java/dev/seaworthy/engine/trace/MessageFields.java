@@ -3,12 +3,7 @@ package dev.seaworthy.engine.trace;
 import dev.seaworthy.engine.core.Message;
 
 /** Adds the fields of a message to a line. */
-final class MessageFields implements Message.Handler {
-    private final TraceEventBuilder line;
-
-    private MessageFields(TraceEventBuilder line) {
-        this.line = line;
-    }
+record MessageFields(TraceEventBuilder line) implements Message.Handler {
 
     /** Creates a line about a message: its kind, sender, receiver and term, then the fields specific to its kind. */
     static TraceEventBuilder of(String name, Message message) {

@@ -53,11 +53,7 @@ public record TraceEvent(String name, List<Field> fields) {
     }
 
     private static String quotedWhereNeeded(String value) {
-        boolean plain = !value.isEmpty();
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            plain &= c > ' ' && c != '"' && c != '=' && c != '\\';
-        }
+        boolean plain = !value.isEmpty() && value.chars().allMatch(c -> c > ' ' && c != '"' && c != '=' && c != '\\');
         return plain ? value : jsonString(value);
     }
 

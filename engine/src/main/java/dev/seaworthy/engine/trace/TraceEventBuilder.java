@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Builds one {@link TraceEvent}. Not reusable. */
 final class TraceEventBuilder {
@@ -57,16 +58,18 @@ final class TraceEventBuilder {
         return with(key, snapshot.last());
     }
 
+    TraceEventBuilder with(String key, Enum<?> constant) {
+        return with(key, constant.name());
+    }
+
     TraceEvent event() {
         return new TraceEvent(name, fields);
     }
 
     private static String text(List<Member> members) {
-        List<String> names = new ArrayList<>();
-        for (Member member : members) {
-            names.add(text(member));
-        }
-        return names.isEmpty() ? "-" : String.join(",", names);
+        return members.isEmpty()
+                ? "-"
+                : members.stream().map(TraceEventBuilder::text).collect(Collectors.joining(","));
     }
 
     private static String text(Member member) {

@@ -38,34 +38,34 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
-        emit(new TraceEventBuilder("applied")
+        emit(named("applied")
                 .with("entry", new EntryId(entry.term(), entry.index()))
-                .with("kind", entry.kind().name()));
+                .with("kind", entry.kind()));
     }
 
     @Override
     public void onSnapshotCaptured(EntryId last) {
-        emit(new TraceEventBuilder("snapshot-captured").with("snapshot", last));
+        emit(named("snapshot-captured").with("snapshot", last));
     }
 
     @Override
     public void onRestored(SnapshotMeta snapshot) {
-        emit(new TraceEventBuilder("restored").with("snapshot", snapshot).with("bytes", snapshot.bytes()));
+        emit(named("restored").with("snapshot", snapshot).with("bytes", snapshot.bytes()));
     }
 
     @Override
     public void onRefused(Reason reason) {
-        emit(new TraceEventBuilder("refused").with("reason", reason.name()));
+        emit(named("refused").with("reason", reason));
     }
 
     @Override
     public void onDiskCondition(DiskCondition condition) {
-        emit(new TraceEventBuilder("disk").with("condition", condition.name()));
+        emit(named("disk").with("condition", condition));
     }
 
     @Override
     public void saveHardState(Effect.SaveHardState effect) {
-        emit(new TraceEventBuilder("hard-state")
+        emit(named("hard-state")
                 .with("term", effect.state().term())
                 .with("vote", effect.state().votedFor())
                 .with("incarnation", effect.state().incarnation())
@@ -75,7 +75,7 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void truncateLog(Effect.TruncateLog effect) {
-        emit(new TraceEventBuilder("truncate")
+        emit(named("truncate")
                 .with("from", effect.fromIndex())
                 .with("term", effect.leaderTerm())
                 .with("io", effect.ioSeq()));
@@ -83,7 +83,7 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void appendLog(Effect.AppendLog effect) {
-        emit(new TraceEventBuilder("append")
+        emit(named("append")
                 .with("first", effect.firstIndex())
                 .with("last", effect.lastIndex())
                 .with("term", effect.leaderTerm())
@@ -92,15 +92,15 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void appendOwn(Effect.AppendOwn effect) {
-        emit(new TraceEventBuilder("append-own")
+        emit(named("append-own")
                 .with("index", effect.index())
-                .with("kind", effect.kind().name())
+                .with("kind", effect.kind())
                 .with("io", effect.ioSeq()));
     }
 
     @Override
     public void compactLog(Effect.CompactLog effect) {
-        emit(new TraceEventBuilder("compact")
+        emit(named("compact")
                 .with("snapshot", effect.snapshot())
                 .with("base", effect.base())
                 .with("io", effect.ioSeq()));
@@ -108,26 +108,22 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void installSnapshot(Effect.InstallSnapshot effect) {
-        emit(new TraceEventBuilder("install")
-                .with("snapshot", effect.snapshot())
-                .with("io", effect.ioSeq()));
+        emit(named("install").with("snapshot", effect.snapshot()).with("io", effect.ioSeq()));
     }
 
     @Override
     public void receiveChunk(Effect.ReceiveChunk effect) {
-        emit(new TraceEventBuilder("receive-chunk")
-                .with("snapshot", effect.snapshot())
-                .with("offset", effect.offset()));
+        emit(named("receive-chunk").with("snapshot", effect.snapshot()).with("offset", effect.offset()));
     }
 
     @Override
     public void finishSnapshot(Effect.FinishSnapshot effect) {
-        emit(new TraceEventBuilder("finish-snapshot").with("snapshot", effect.snapshot()));
+        emit(named("finish-snapshot").with("snapshot", effect.snapshot()));
     }
 
     @Override
     public void sendChunk(Effect.SendChunk effect) {
-        emit(new TraceEventBuilder("send-chunk")
+        emit(named("send-chunk")
                 .with("to", effect.header().to())
                 .with("snapshot", effect.header().snapshot())
                 .with("offset", effect.header().offset())
@@ -136,7 +132,7 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void dropSnapshot(Effect.DropSnapshot effect) {
-        emit(new TraceEventBuilder("drop-snapshot").with("snapshot", effect.snapshot()));
+        emit(named("drop-snapshot").with("snapshot", effect.snapshot()));
     }
 
     @Override
@@ -151,53 +147,50 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void advanceCommit(Effect.AdvanceCommit effect) {
-        emit(new TraceEventBuilder("commit").with("index", effect.commitIndex()));
+        emit(named("commit").with("index", effect.commitIndex()));
     }
 
     @Override
     public void readReady(Effect.ReadReady effect) {
-        emit(new TraceEventBuilder("read-ready").with("read", effect.sequence()).with("index", effect.readIndex()));
+        emit(named("read-ready").with("read", effect.sequence()).with("index", effect.readIndex()));
     }
 
     @Override
     public void readFailed(Effect.ReadFailed effect) {
-        emit(new TraceEventBuilder("read-failed")
-                .with("read", effect.sequence())
-                .with("reason", effect.reason().name()));
+        emit(named("read-failed").with("read", effect.sequence()).with("reason", effect.reason()));
     }
 
     @Override
     public void changeRole(Effect.ChangeRole effect) {
-        emit(new TraceEventBuilder("role")
-                .with("role", effect.role().name())
+        emit(named("role")
+                .with("role", effect.role())
                 .with("term", effect.term())
                 .with("leader", effect.leaderId())
-                .with("reason", effect.reason().name()));
+                .with("reason", effect.reason()));
     }
 
     @Override
     public void activateConfiguration(Effect.ActivateConfiguration effect) {
-        emit(new TraceEventBuilder("configuration")
-                .with("index", effect.index())
-                .with("members", effect.configuration()));
+        emit(named("configuration").with("index", effect.index()).with("members", effect.configuration()));
     }
 
     @Override
     public void endTransfer(Effect.EndTransfer effect) {
-        emit(new TraceEventBuilder("transfer-ended")
-                .with("target", effect.target())
-                .with("reason", effect.reason().name()));
+        emit(named("transfer-ended").with("target", effect.target()).with("reason", effect.reason()));
     }
 
     @Override
     public void ignore(Effect.Ignore effect) {
-        emit(MessageFields.of("ignored", effect.message())
-                .with("reason", effect.reason().name()));
+        emit(MessageFields.of("ignored", effect.message()).with("reason", effect.reason()));
     }
 
     @Override
     public void halt(Effect.Halt effect) {
-        emit(new TraceEventBuilder("halt").with("code", effect.code().name()).with("evidence", effect.evidence()));
+        emit(named("halt").with("code", effect.code()).with("evidence", effect.evidence()));
+    }
+
+    private static TraceEventBuilder named(String name) {
+        return new TraceEventBuilder(name);
     }
 
     private void emit(TraceEventBuilder line) {
