@@ -12,8 +12,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The sortable form of one type of key. Immutable and thread safe. */
-public final class KeyCodec {
+/**
+ * The sortable form of one type of key. Immutable and thread safe.
+ *
+ * @param components those of a record, in their declared order
+ */
+public record KeyCodec(
+        Class<?> type,
+        BiConsumer<KeyBuffer, Object> writer,
+        Function<KeyBuffer, ?> reader,
+        Map<String, KeyCodec> components) {
     private static final List<KeyCodec> SCALARS = List.of(
             scalar(String.class, KeyBuffer::writeString, KeyBuffer::readString),
             scalar(Long.class, KeyBuffer::writeNumber, KeyBuffer::readNumber),
@@ -31,24 +39,6 @@ public final class KeyCodec {
                     UUID.class,
                     (out, it) -> out.writeNumber(it.getMostSignificantBits()).writeNumber(it.getLeastSignificantBits()),
                     in -> new UUID(in.readNumber(), in.readNumber())));
-
-    private final Class<?> type;
-    private final BiConsumer<KeyBuffer, Object> writer;
-    private final Function<KeyBuffer, ?> reader;
-
-    /** Those of a record, in their declared order. */
-    private final Map<String, KeyCodec> components;
-
-    private KeyCodec(
-            Class<?> type,
-            BiConsumer<KeyBuffer, Object> writer,
-            Function<KeyBuffer, ?> reader,
-            Map<String, KeyCodec> components) {
-        this.type = type;
-        this.writer = writer;
-        this.reader = reader;
-        this.components = components;
-    }
 
     private static <T> KeyCodec scalar(Class<T> type, BiConsumer<KeyBuffer, T> writer, Function<KeyBuffer, ?> reader) {
         return new KeyCodec(type, (out, it) -> writer.accept(out, type.cast(it)), reader, Map.of());

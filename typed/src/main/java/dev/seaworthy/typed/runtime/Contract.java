@@ -38,12 +38,9 @@ public record Contract(Class<?> type, int version, int minimumVersion, Map<Strin
         if (!type.isInterface() || type.isSealed()) {
             throw new IllegalArgumentException(type.getName() + " must be an interface that is not sealed");
         }
-        int version = type.isAnnotationPresent(Version.class)
-                ? type.getAnnotation(Version.class).value()
-                : 1;
-        int minimum = type.isAnnotationPresent(Version.class)
-                ? type.getAnnotation(Version.class).minimum()
-                : 1;
+        Version declared = type.getAnnotation(Version.class);
+        int version = declared == null ? 1 : declared.value();
+        int minimum = declared == null ? 1 : declared.minimum();
         if (minimum < 1 || minimum > version) {
             throw new IllegalArgumentException("@Version of " + type.getSimpleName() + " needs 1 <= minimum <= value");
         }
