@@ -3,14 +3,15 @@ package dev.seaworthy.torture;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ public final class Nemesis {
     /** What is going on, and whom it met. */
     private final LinkedHashMap<Fault, Long> current = new LinkedHashMap<>();
 
-    private final Map<FaultType, AtomicInteger> done = new EnumMap<>(FaultType.class);
+    private final Map<FaultType, Integer> done = new ConcurrentHashMap<>();
     private final AtomicReference<String> currentActivity = new AtomicReference<>("nothing");
 
     public Nemesis(
@@ -41,9 +42,7 @@ public final class Nemesis {
         this.network = network;
         this.recovery = recovery;
         this.nemesisLog = nemesisLog;
-        for (FaultType form : FaultType.values()) {
-            done.put(form, new AtomicInteger());
-        }
+        EnumSet.allOf(FaultType.class).forEach(form -> done.put(form, 0));
     }
 
     private record Step(long atMillis, boolean begins, Fault fault) {}
@@ -104,7 +103,7 @@ public final class Nemesis {
         boolean quiet = current.isEmpty();
         recovery.disturbed();
         current.put(fault, victim);
-        done.get(fault.form()).incrementAndGet();
+        done.merge(fault.form(), 1, Integer::sum);
         nemesisLog.log(fault.describe() + whom);
         boolean lost = isLost(fault, victim, leader);
         // Before it is done: a write that is begun while it is done may come too early, and never too late.
@@ -178,8 +177,6 @@ public final class Nemesis {
 
     /** How often each form was carried out. */
     public Map<FaultType, Integer> done() {
-        Map<FaultType, Integer> counts = new EnumMap<>(FaultType.class);
-        done.forEach((form, count) -> counts.put(form, count.get()));
-        return counts;
+        return new EnumMap<>(done);
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.torture;
 
 import dev.seaworthy.node.transport.HostPort;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -107,6 +108,10 @@ final class TcpProxy implements AutoCloseable {
 
     private void closeSocket(Socket socket) {
         sockets.remove(socket);
+        closeQuietly(socket);
+    }
+
+    private static void closeQuietly(Closeable socket) {
         try {
             socket.close();
         } catch (IOException gone) {
@@ -116,11 +121,7 @@ final class TcpProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            server.close();
-        } catch (IOException gone) {
-            // As it should be.
-        }
+        closeQuietly(server);
         breakAll();
     }
 

@@ -14,14 +14,9 @@ import java.util.function.Predicate;
  *
  * <p>For any number of threads, one hunt each.
  */
-public final class ZooSearch {
+public record ZooSearch(
+        LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit, Predicate<Violation> wanted) {
     private static final int CONFIRMING_SEEDS = 50;
-
-    private final LongFunction<Scenario> ofSeed;
-    private final Runs good;
-    private final long seedsMax;
-    private final RunWatchdog limit;
-    private final Predicate<Violation> wanted;
 
     /**
      * A hunt.
@@ -36,15 +31,6 @@ public final class ZooSearch {
 
     public ZooSearch(LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit) {
         this(ofSeed, good, seedsMax, limit, violation -> true);
-    }
-
-    private ZooSearch(
-            LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit, Predicate<Violation> wanted) {
-        this.wanted = wanted;
-        this.limit = limit;
-        this.ofSeed = ofSeed;
-        this.good = good;
-        this.seedsMax = seedsMax;
     }
 
     /**

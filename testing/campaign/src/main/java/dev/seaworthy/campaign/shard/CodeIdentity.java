@@ -7,7 +7,6 @@ import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.storage.DurableLogStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -94,9 +93,7 @@ public final class CodeIdentity {
             for (Path file :
                     tree.filter(path -> path.toString().endsWith(".class")).toList()) {
                 CRC32 checksum = new CRC32();
-                try (InputStream in = Files.newInputStream(file)) {
-                    checksum.update(in.readAllBytes());
-                }
+                checksum.update(Files.readAllBytes(file));
                 checksums.put(root.relativize(file).toString().replace('\\', '/'), checksum.getValue());
             }
         }

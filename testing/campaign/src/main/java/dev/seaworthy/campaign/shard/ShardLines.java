@@ -65,12 +65,9 @@ public final class ShardLines {
                 .put("violations", chunk.result().violations())
                 .put("wallNanos", chunk.result().wallNanos())
                 .put("busyNanos", chunk.result().busyNanos());
-        ObjectNode faults = line.putObject("faults");
-        totals.faults().forEach(faults::put);
-        ObjectNode probes = line.putObject("probes");
-        totals.probes().forEach(probes::put);
-        ObjectNode cases = line.putObject("cases");
-        totals.cases().forEach(cases::put);
+        totals.faults().forEach(line.putObject("faults")::put);
+        totals.probes().forEach(line.putObject("probes")::put);
+        totals.cases().forEach(line.putObject("cases")::put);
         ArrayNode findings = line.putArray("findings");
         for (Finding finding : chunk.result().findings()) {
             findings.addObject()

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
@@ -41,28 +42,29 @@ public final class LogStoreContract {
     /** The tests. Each runs in a new folder below {@code directory}, which the caller deletes. */
     public static Stream<DynamicTest> tests(LogStoreProvider provider, Path directory) {
         return Stream.of(
-                        new Rule("a new store is empty", LogStoreContract::aNewStoreIsEmpty),
-                        new Rule("keys are ordered as unsigned bytes", LogStoreContract::keysAreOrderedAsUnsignedBytes),
-                        new Rule(
+                        onOpenStore("a new store is empty", LogStoreContract::aNewStoreIsEmpty),
+                        onOpenStore(
+                                "keys are ordered as unsigned bytes", LogStoreContract::keysAreOrderedAsUnsignedBytes),
+                        onOpenStore(
                                 "a scan runs from its first bound up to, not including, its second",
                                 LogStoreContract::scanBounds),
-                        new Rule(
+                        onOpenStore(
                                 "a later change of a key wins, within a batch and across",
                                 LogStoreContract::laterChangeWins),
-                        new Rule("an empty value is a value", LogStoreContract::emptyValuesAreValues),
-                        new Rule("an empty key is a key", LogStoreContract::emptyKeysAreKeys),
-                        new Rule(
+                        onOpenStore("an empty value is a value", LogStoreContract::emptyValuesAreValues),
+                        onOpenStore("an empty key is a key", LogStoreContract::emptyKeysAreKeys),
+                        onOpenStore(
                                 "deleting what is absent does nothing", LogStoreContract::deletingTheAbsentDoesNothing),
-                        new Rule("an empty batch can be written", LogStoreContract::anEmptyBatchCanBeWritten),
+                        onOpenStore("an empty batch can be written", LogStoreContract::anEmptyBatchCanBeWritten),
                         new Rule("all changes of a batch take effect", LogStoreContract::allChangesOfABatchTakeEffect),
                         new Rule(
                                 "what was written is there after closing and opening, synced or not",
                                 LogStoreContract::reopening),
                         new Rule("a large value comes back as it was", LogStoreContract::largeValues),
-                        new Rule(
+                        onOpenStore(
                                 "what a visitor throws reaches the caller and the store stays usable",
                                 LogStoreContract::visitorThrows),
-                        new Rule("a store can be read within a scan", LogStoreContract::readingWithinAScan),
+                        onOpenStore("a store can be read within a scan", LogStoreContract::readingWithinAScan),
                         new Rule(
                                 "a closed store refuses everything, and closing it again does nothing",
                                 LogStoreContract::closing))
@@ -72,94 +74,75 @@ public final class LogStoreContract {
                                 .accept(new Folder(provider, Files.createTempDirectory(directory, "store")))));
     }
 
-    private static void aNewStoreIsEmpty(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            assertNull(store.get(bytes("61")));
-            assertEquals(List.of(), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void aNewStoreIsEmpty(OrderedStore store) {
+        assertNull(store.get(bytes("61")));
+        assertEquals(List.of(), pairs(store, LOWEST, HIGHEST));
     }
 
-    private static void keysAreOrderedAsUnsignedBytes(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            List<String> ascending =
-                    List.of("00", "0000", "01", "7f", "7fff", "80", "8000", "fe", "ff", "ff00", "ffff");
-            WriteBatch batch = new WriteBatch();
-            for (int i = 0; i < ascending.size(); i++) {
-                // 7 and 11 have no common factor, so this visits every key once, out of order.
-                batch.put(bytes(ascending.get(i * 7 % ascending.size())), new byte[] {1});
-            }
-            store.write(batch, false);
-            List<String> met = new ArrayList<>();
-            store.scan(LOWEST, HIGHEST, (key, value) -> met.add(hex(key)));
-            assertEquals(ascending, met);
+    private static void keysAreOrderedAsUnsignedBytes(OrderedStore store) {
+        List<String> ascending = List.of("00", "0000", "01", "7f", "7fff", "80", "8000", "fe", "ff", "ff00", "ffff");
+        WriteBatch batch = new WriteBatch();
+        for (int i = 0; i < ascending.size(); i++) {
+            // 7 and 11 have no common factor, so this visits every key once, out of order.
+            batch.put(bytes(ascending.get(i * 7 % ascending.size())), new byte[] {1});
         }
+        store.write(batch, false);
+        List<String> met = new ArrayList<>();
+        store.scan(LOWEST, HIGHEST, (key, value) -> met.add(hex(key)));
+        assertEquals(ascending, met);
     }
 
-    private static void scanBounds(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(
-                    put("02", "0a")
-                            .put(bytes("04"), bytes("0b"))
-                            .put(bytes("0400"), bytes("0c"))
-                            .put(bytes("06"), bytes("0d")),
-                    true);
-            assertEquals(List.of("04=0b", "0400=0c"), pairs(store, bytes("04"), bytes("06")), "bounds that are keys");
-            assertEquals(List.of("04=0b", "0400=0c"), pairs(store, bytes("03"), bytes("05")), "bounds between keys");
-            assertEquals(
-                    List.of("04=0b"),
-                    pairs(store, bytes("04"), bytes("0400")),
-                    "a bound that the other is a prefix of");
-            assertEquals(List.of("06=0d"), pairs(store, bytes("0401"), HIGHEST), "to the end");
-            assertEquals(List.of(), pairs(store, bytes("04"), bytes("04")), "equal bounds");
-            assertEquals(List.of(), pairs(store, bytes("06"), bytes("02")), "bounds the wrong way round");
-            assertEquals(List.of(), pairs(store, bytes("07"), HIGHEST), "beyond the last key");
-        }
+    private static void scanBounds(OrderedStore store) {
+        store.write(
+                put("02", "0a")
+                        .put(bytes("04"), bytes("0b"))
+                        .put(bytes("0400"), bytes("0c"))
+                        .put(bytes("06"), bytes("0d")),
+                true);
+        assertEquals(List.of("04=0b", "0400=0c"), pairs(store, bytes("04"), bytes("06")), "bounds that are keys");
+        assertEquals(List.of("04=0b", "0400=0c"), pairs(store, bytes("03"), bytes("05")), "bounds between keys");
+        assertEquals(
+                List.of("04=0b"), pairs(store, bytes("04"), bytes("0400")), "a bound that the other is a prefix of");
+        assertEquals(List.of("06=0d"), pairs(store, bytes("0401"), HIGHEST), "to the end");
+        assertEquals(List.of(), pairs(store, bytes("04"), bytes("04")), "equal bounds");
+        assertEquals(List.of(), pairs(store, bytes("06"), bytes("02")), "bounds the wrong way round");
+        assertEquals(List.of(), pairs(store, bytes("07"), HIGHEST), "beyond the last key");
     }
 
-    private static void laterChangeWins(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            byte[] key = bytes("6b");
-            store.write(new WriteBatch().put(key, bytes("01")).put(key, bytes("02")), true);
-            assertArrayEquals(bytes("02"), store.get(key));
-            store.write(new WriteBatch().put(key, bytes("03")).delete(key), true);
-            assertNull(store.get(key));
-            store.write(new WriteBatch().delete(key).put(key, bytes("04")), true);
-            assertArrayEquals(bytes("04"), store.get(key));
-            store.write(new WriteBatch().put(key, bytes("05")), true);
-            assertEquals(List.of("6b=05"), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void laterChangeWins(OrderedStore store) {
+        byte[] key = bytes("6b");
+        store.write(new WriteBatch().put(key, bytes("01")).put(key, bytes("02")), true);
+        assertArrayEquals(bytes("02"), store.get(key));
+        store.write(new WriteBatch().put(key, bytes("03")).delete(key), true);
+        assertNull(store.get(key));
+        store.write(new WriteBatch().delete(key).put(key, bytes("04")), true);
+        assertArrayEquals(bytes("04"), store.get(key));
+        store.write(new WriteBatch().put(key, bytes("05")), true);
+        assertEquals(List.of("6b=05"), pairs(store, LOWEST, HIGHEST));
     }
 
-    private static void emptyValuesAreValues(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(new WriteBatch().put(bytes("6b"), new byte[0]), true);
-            assertArrayEquals(new byte[0], store.get(bytes("6b")));
-            assertEquals(List.of("6b="), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void emptyValuesAreValues(OrderedStore store) {
+        store.write(new WriteBatch().put(bytes("6b"), new byte[0]), true);
+        assertArrayEquals(new byte[0], store.get(bytes("6b")));
+        assertEquals(List.of("6b="), pairs(store, LOWEST, HIGHEST));
     }
 
-    private static void emptyKeysAreKeys(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(new WriteBatch().put(new byte[0], bytes("01")).put(bytes("00"), bytes("02")), true);
-            assertArrayEquals(bytes("01"), store.get(new byte[0]));
-            assertEquals(List.of("=01", "00=02"), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void emptyKeysAreKeys(OrderedStore store) {
+        store.write(new WriteBatch().put(new byte[0], bytes("01")).put(bytes("00"), bytes("02")), true);
+        assertArrayEquals(bytes("01"), store.get(new byte[0]));
+        assertEquals(List.of("=01", "00=02"), pairs(store, LOWEST, HIGHEST));
     }
 
-    private static void deletingTheAbsentDoesNothing(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(put("6b", "01"), true);
-            store.write(new WriteBatch().delete(bytes("6a")).delete(bytes("6b00")), true);
-            assertEquals(List.of("6b=01"), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void deletingTheAbsentDoesNothing(OrderedStore store) {
+        store.write(put("6b", "01"), true);
+        store.write(new WriteBatch().delete(bytes("6a")).delete(bytes("6b00")), true);
+        assertEquals(List.of("6b=01"), pairs(store, LOWEST, HIGHEST));
     }
 
-    private static void anEmptyBatchCanBeWritten(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(new WriteBatch(), true);
-            store.write(new WriteBatch(), false);
-            assertEquals(List.of(), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void anEmptyBatchCanBeWritten(OrderedStore store) {
+        store.write(new WriteBatch(), true);
+        store.write(new WriteBatch(), false);
+        assertEquals(List.of(), pairs(store, LOWEST, HIGHEST));
     }
 
     private static void allChangesOfABatchTakeEffect(Folder folder) throws IOException {
@@ -202,28 +185,24 @@ public final class LogStoreContract {
         }
     }
 
-    private static void visitorThrows(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(put("01", "01").put(bytes("02"), bytes("02")), true);
-            IllegalStateException thrown = new IllegalStateException("enough");
-            assertSame(
-                    thrown,
-                    assertThrows(
-                            IllegalStateException.class,
-                            () -> store.scan(LOWEST, HIGHEST, (key, value) -> {
-                                throw thrown;
-                            })));
-            assertEquals(List.of("01=01", "02=02"), pairs(store, LOWEST, HIGHEST));
-        }
+    private static void visitorThrows(OrderedStore store) {
+        store.write(put("01", "01").put(bytes("02"), bytes("02")), true);
+        IllegalStateException thrown = new IllegalStateException("enough");
+        assertSame(
+                thrown,
+                assertThrows(
+                        IllegalStateException.class,
+                        () -> store.scan(LOWEST, HIGHEST, (key, value) -> {
+                            throw thrown;
+                        })));
+        assertEquals(List.of("01=01", "02=02"), pairs(store, LOWEST, HIGHEST));
     }
 
-    private static void readingWithinAScan(Folder folder) throws IOException {
-        try (OrderedStore store = folder.open()) {
-            store.write(put("01", "02").put(bytes("02"), bytes("01")), true);
-            List<String> met = new ArrayList<>();
-            store.scan(LOWEST, HIGHEST, (key, value) -> met.add(hex(key) + "->" + hex(store.get(value))));
-            assertEquals(List.of("01->01", "02->02"), met);
-        }
+    private static void readingWithinAScan(OrderedStore store) {
+        store.write(put("01", "02").put(bytes("02"), bytes("01")), true);
+        List<String> met = new ArrayList<>();
+        store.scan(LOWEST, HIGHEST, (key, value) -> met.add(hex(key) + "->" + hex(store.get(value))));
+        assertEquals(List.of("01->01", "02->02"), met);
     }
 
     private static void closing(Folder folder) throws IOException {
@@ -234,6 +213,14 @@ public final class LogStoreContract {
         assertThrows(StoreException.class, () -> store.get(bytes("6b")));
         assertThrows(StoreException.class, () -> store.scan(LOWEST, HIGHEST, (key, value) -> {}));
         assertThrows(StoreException.class, () -> store.write(put("6b", "02"), true));
+    }
+
+    private static Rule onOpenStore(String name, Consumer<OrderedStore> check) {
+        return new Rule(name, folder -> {
+            try (OrderedStore store = folder.open()) {
+                check.accept(store);
+            }
+        });
     }
 
     private static WriteBatch put(String key, String value) {

@@ -130,8 +130,7 @@ final class AppendWorkload implements Workload {
                             .setKey(copyFromUtf8("list/"))
                             .setRangeEnd(copyFromUtf8(prefixOf(inUse)))));
         }
-        TxnResponse response =
-                writes ? write(request.build()) : cluster.any().callMutating(KVGrpc.getTxnMethod(), request.build());
+        TxnResponse response = writes ? write(request.build()) : cluster.write(KVGrpc.getTxnMethod(), request.build());
         List<List<Object>> answer = new ArrayList<>(parts);
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i).get(0).equals(READ)) {

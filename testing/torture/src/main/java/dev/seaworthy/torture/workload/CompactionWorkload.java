@@ -29,10 +29,7 @@ final class CompactionWorkload implements Workload {
     @Override
     public void runOnce(BooleanSupplier stopping) {
         CommonRequests.pause(PAUSE_MILLIS);
-        long current = cluster.any()
-                .callIdempotent(KVGrpc.getRangeMethod(), CommonRequests.get("any"))
-                .getHeader()
-                .getRevision();
+        long current = cluster.range(CommonRequests.get("any")).getHeader().getRevision();
         long revision = watchers.stream().mapToLong(WatchWorkload::revision).reduce(current, Math::min);
         if (revision < WatchOracle.FIRST_REVISION) {
             return;
@@ -52,10 +49,9 @@ final class CompactionWorkload implements Workload {
         boolean repeated = revision == requested;
         requested = revision;
         try {
-            cluster.any()
-                    .callMutating(
-                            KVGrpc.getCompactMethod(),
-                            CompactionRequest.newBuilder().setRevision(revision).build());
+            cluster.write(
+                    KVGrpc.getCompactMethod(),
+                    CompactionRequest.newBuilder().setRevision(revision).build());
         } catch (KvClientException e) {
             if (!repeated || !isCompacted(e)) {
                 throw e;
@@ -67,8 +63,7 @@ final class CompactionWorkload implements Workload {
     private Optional<List<KeyValue>> read(long revision) {
         RangeRequest all = CommonRequests.prefix("").setRevision(revision).build();
         try {
-            return Optional.of(
-                    cluster.any().callIdempotent(KVGrpc.getRangeMethod(), all).getKvsList());
+            return Optional.of(cluster.range(all).getKvsList());
         } catch (KvClientException e) {
             if (isCompacted(e)) {
                 return Optional.empty();

@@ -1,8 +1,12 @@
 package dev.seaworthy.torture.workload;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthenticateRequest;
+import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import io.grpc.CallOptions;
@@ -53,6 +57,21 @@ final class Connections implements AutoCloseable {
         return clients.get(ThreadLocalRandom.current().nextInt(clients.size()));
     }
 
+    /** Sends a request that changes something to a random node. */
+    <Q extends Message, R extends Message> R write(MethodDescriptor<Q, R> method, Q request) {
+        return any().callMutating(method, request);
+    }
+
+    /** Sends a request that may be repeated to a random node. */
+    <Q extends Message, R extends Message> R read(MethodDescriptor<Q, R> method, Q request) {
+        return any().callIdempotent(method, request);
+    }
+
+    /** Reads keys at a random node. */
+    RangeResponse range(RangeRequest request) {
+        return read(KVGrpc.getRangeMethod(), request);
+    }
+
     /** One client for each node. */
     List<KvClient> each() {
         return clients;
@@ -79,8 +98,7 @@ final class Connections implements AutoCloseable {
                     .setName(credentials.user())
                     .setPassword(credentials.password())
                     .build();
-            token = any().callIdempotent(AuthGrpc.getAuthenticateMethod(), login)
-                    .getToken();
+            token = read(AuthGrpc.getAuthenticateMethod(), login).getToken();
         }
         return token;
     }

@@ -25,10 +25,9 @@ record LeaseWorkload(Connections cluster, ViolationCollector findings) implement
         LeaseGrantResponse lease = CommonRequests.grant(cluster.any(), TTL_SECONDS);
         LeaseOracle oracle = new LeaseOracle(lease.getID(), sentNanos, lease.getTTL(), findings);
         String key = PREFIX + Long.toHexString(lease.getID());
-        cluster.any()
-                .callMutating(
-                        KVGrpc.getPutMethod(),
-                        CommonRequests.put(key, "").setLease(lease.getID()).build());
+        cluster.write(
+                KVGrpc.getPutMethod(),
+                CommonRequests.put(key, "").setLease(lease.getID()).build());
         for (int i = ThreadLocalRandom.current().nextInt(STREAMS_MAX); i >= 0; i--) {
             keepAlive(lease.getID(), oracle, stopping);
         }
@@ -62,10 +61,7 @@ record LeaseWorkload(Connections cluster, ViolationCollector findings) implement
 
     private void read(String key, LeaseOracle oracle) {
         try {
-            if (cluster.any()
-                            .callIdempotent(KVGrpc.getRangeMethod(), CommonRequests.get(key))
-                            .getCount()
-                    == 0) {
+            if (cluster.range(CommonRequests.get(key)).getCount() == 0) {
                 oracle.ended(System.nanoTime());
             }
         } catch (KvClientException unanswered) {
@@ -75,9 +71,7 @@ record LeaseWorkload(Connections cluster, ViolationCollector findings) implement
 
     @Override
     public String finish() {
-        RangeResponse left = cluster.any()
-                .callIdempotent(
-                        KVGrpc.getRangeMethod(), CommonRequests.prefix(PREFIX).build());
+        RangeResponse left = cluster.range(CommonRequests.prefix(PREFIX).build());
         return left.getCount() == 0
                 ? null
                 : "lease " + Long.toHexString(left.getKvs(0).getLease()) + " does not expire";

@@ -32,11 +32,10 @@ record LockWorkload(Connections cluster, LockOracle oracle, ViolationCollector f
                 .setName(ByteString.copyFromUtf8(NAME))
                 .setLease(lease.getID())
                 .build();
-        ByteString key =
-                cluster.any().callMutating(LockGrpc.getLockMethod(), lock).getKey();
+        ByteString key = cluster.write(LockGrpc.getLockMethod(), lock).getKey();
         long fromNanos = System.nanoTime();
         CommonRequests.pause(HOLD_MILLIS);
-        TxnResponse write = cluster.any().callMutating(KVGrpc.getTxnMethod(), guardedWrite(key));
+        TxnResponse write = cluster.write(KVGrpc.getTxnMethod(), guardedWrite(key));
         long nowNanos = System.nanoTime();
         boolean leased = nowNanos - expiresNanos < 0;
         if (!write.getSucceeded()) {
@@ -48,10 +47,9 @@ record LockWorkload(Connections cluster, LockOracle oracle, ViolationCollector f
         boolean unlocks = leased && ThreadLocalRandom.current().nextInt(ABANDONS_ONE_IN) != 0;
         oracle.held(hold(key, write, fromNanos, unlocks ? nowNanos : expiresNanos));
         if (unlocks) {
-            cluster.any()
-                    .callMutating(
-                            LockGrpc.getUnlockMethod(),
-                            UnlockRequest.newBuilder().setKey(key).build());
+            cluster.write(
+                    LockGrpc.getUnlockMethod(),
+                    UnlockRequest.newBuilder().setKey(key).build());
         }
     }
 
@@ -80,10 +78,7 @@ record LockWorkload(Connections cluster, LockOracle oracle, ViolationCollector f
 
     @Override
     public String finish() {
-        RangeResponse queue = cluster.any()
-                .callIdempotent(
-                        KVGrpc.getRangeMethod(),
-                        CommonRequests.prefix(NAME + "/").build());
+        RangeResponse queue = cluster.range(CommonRequests.prefix(NAME + "/").build());
         return queue.getCount() == 0
                 ? null
                 : "the entry " + queue.getKvs(0).getKey().toStringUtf8() + " stays in the lock's queue";

@@ -82,16 +82,14 @@ final class MemberWorkload implements Workload {
             spare.startSpare(id, learner.getDiskID());
         }
         oracle.promoting(id);
-        cluster.any()
-                .callMutating(
-                        ClusterGrpc.getMemberPromoteMethod(),
-                        MemberPromoteRequest.newBuilder().setID(id).build());
+        cluster.write(
+                ClusterGrpc.getMemberPromoteMethod(),
+                MemberPromoteRequest.newBuilder().setID(id).build());
         oracle.promoted(id);
     }
 
     private void makeLeader(long id) {
-        long leader = cluster.any()
-                .callIdempotent(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+        long leader = cluster.read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
                 .getLeader();
         if (oracle.isFounder(leader)) {
             cluster.each()
@@ -107,8 +105,7 @@ final class MemberWorkload implements Workload {
                 .addPeerURLs(addsSpare ? spareUrl() : peerUrl)
                 .setIsLearner(true)
                 .build();
-        oracle.added(cluster.any()
-                .callMutating(ClusterGrpc.getMemberAddMethod(), request)
+        oracle.added(cluster.write(ClusterGrpc.getMemberAddMethod(), request)
                 .getMember()
                 .getID());
         if (kinds.contains(WorkloadKind.VOTERS) && kinds.contains(WorkloadKind.MEMBERS)) {
@@ -122,10 +119,9 @@ final class MemberWorkload implements Workload {
             spare.retireSpare();
         }
         oracle.removing(id);
-        cluster.any()
-                .callMutating(
-                        ClusterGrpc.getMemberRemoveMethod(),
-                        MemberRemoveRequest.newBuilder().setID(id).build());
+        cluster.write(
+                ClusterGrpc.getMemberRemoveMethod(),
+                MemberRemoveRequest.newBuilder().setID(id).build());
         oracle.removed(id);
     }
 

@@ -41,7 +41,7 @@ final class MoveWorkload implements Workload {
     /** Creates the groups that do not exist yet. */
     void createGroups() {
         for (long group = fetch().size() + 1L; group <= groups; group++) {
-            cluster.any().callMutating(GroupsGrpc.getCreateMethod(), placement(group, hosts));
+            cluster.write(GroupsGrpc.getCreateMethod(), placement(group, hosts));
         }
     }
 
@@ -67,7 +67,7 @@ final class MoveWorkload implements Workload {
 
     private void move(long group, List<Long> target) {
         try {
-            cluster.any().callMutating(GroupsGrpc.getMoveMethod(), placement(group, target));
+            cluster.write(GroupsGrpc.getMoveMethod(), placement(group, target));
         } catch (KvClientException e) {
             if (e.kind() == KvClientException.Kind.UNKNOWN) {
                 unknown.add(placement(group, target));
@@ -87,7 +87,7 @@ final class MoveWorkload implements Workload {
 
     private List<ListGroupsResponse.Group> fetch() {
         ListGroupsRequest all = ListGroupsRequest.newBuilder().setLimit(groups).build();
-        return cluster.any().callIdempotent(GroupsGrpc.getListMethod(), all).getGroupsList();
+        return cluster.read(GroupsGrpc.getListMethod(), all).getGroupsList();
     }
 
     private List<ListGroupsResponse.Group> list() {

@@ -41,22 +41,20 @@ final class UserWorkload implements Workload {
         String key = "users/" + rounds++;
         ByteString bytes = ByteString.copyFromUtf8(key);
         Permission.Builder permission = Permission.newBuilder().setKey(bytes).setPermType(Permission.Type.READWRITE);
-        root.any()
-                .callMutating(
-                        AuthGrpc.getRoleGrantPermissionMethod(),
-                        AuthRoleGrantPermissionRequest.newBuilder()
-                                .setName(ROLE)
-                                .setPerm(permission)
-                                .build());
+        root.write(
+                AuthGrpc.getRoleGrantPermissionMethod(),
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(ROLE)
+                        .setPerm(permission)
+                        .build());
         access(tenant.any(), ROLE, key, true);
         access(anonymous.any(), "an anonymous client", key, false);
-        root.any()
-                .callMutating(
-                        AuthGrpc.getRoleRevokePermissionMethod(),
-                        AuthRoleRevokePermissionRequest.newBuilder()
-                                .setRole(ROLE)
-                                .setKey(bytes)
-                                .build());
+        root.write(
+                AuthGrpc.getRoleRevokePermissionMethod(),
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole(ROLE)
+                        .setKey(bytes)
+                        .build());
         access(tenant.any(), ROLE, key, false);
         CommonRequests.pause(PAUSE_MILLIS);
     }

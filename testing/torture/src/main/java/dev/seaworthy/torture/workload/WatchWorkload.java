@@ -1,6 +1,5 @@
 package dev.seaworthy.torture.workload;
 
-import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
@@ -68,16 +67,13 @@ final class WatchWorkload implements Workload {
     @Override
     public String finish() {
         RangeRequest count = ALL_KEYS.toBuilder().setCountOnly(true).build();
-        long last = cluster.any()
-                .callIdempotent(KVGrpc.getRangeMethod(), count)
-                .getHeader()
-                .getRevision();
+        long last = cluster.range(count).getHeader().getRevision();
         watch(() -> next > last);
         if (next <= last) {
             return "a watch does not get revision " + next;
         }
         RangeRequest all = ALL_KEYS.toBuilder().setRevision(oracle.revision()).build();
-        oracle.read(cluster.any().callIdempotent(KVGrpc.getRangeMethod(), all).getKvsList());
+        oracle.read(cluster.range(all).getKvsList());
         return null;
     }
 }

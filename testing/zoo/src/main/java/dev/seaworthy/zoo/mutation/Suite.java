@@ -31,20 +31,18 @@ public record Suite(Class<?> main, List<Path> classPath, Path directory, List<St
 
     /** The simulator's seeds from 1 to {@code count}. */
     public static Suite seeds(int count) {
-        return new Suite(
-                Suite.class,
-                List.of(),
-                Path.of("."),
-                IntStream.rangeClosed(1, count).mapToObj(String::valueOf).toList());
+        return ofSeeds(count, "");
     }
 
     /** The same with hosts of many groups. */
     public static Suite groupSeeds(int count) {
-        return new Suite(
-                Suite.class,
-                List.of(),
-                Path.of("."),
-                seeds(count).tests().stream().map(seed -> seed + OF_GROUPS).toList());
+        return ofSeeds(count, OF_GROUPS);
+    }
+
+    private static Suite ofSeeds(int count, String suffix) {
+        List<String> seeds =
+                IntStream.rangeClosed(1, count).mapToObj(seed -> seed + suffix).toList();
+        return new Suite(Suite.class, List.of(), Path.of("."), seeds);
     }
 
     /** Runs the tests of {@link #seeds}. */
