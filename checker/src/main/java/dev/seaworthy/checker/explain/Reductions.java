@@ -7,6 +7,7 @@ import dev.seaworthy.checker.RegisterAction;
 import dev.seaworthy.checker.RegisterAction.Kind;
 import dev.seaworthy.checker.consistency.ValueModels;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -70,7 +71,7 @@ final class Reductions<S> {
 
     /** Removes this value and all values derived from it. Only for operations that depend on values alone. */
     SubHistory<S> withoutValue(SubHistory<S> part, Object value) {
-        return withoutValues(part, new LinkedHashSet<>(List.of(value)));
+        return withoutValues(part, new LinkedHashSet<>(Collections.singleton(value)));
     }
 
     /** Removes these values and all values derived from them. Only for operations that depend on values alone. */
@@ -147,7 +148,7 @@ final class Reductions<S> {
     /** The states of {@link ValueModels} are the value itself or ABSENT. */
     @SuppressWarnings("unchecked")
     private List<S> asStates(LinkedHashSet<Object> values) {
-        return (List<S>) List.copyOf(values);
+        return (List<S>) new ArrayList<>(values);
     }
 
     /** The state in words. */

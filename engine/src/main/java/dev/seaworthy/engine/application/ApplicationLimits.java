@@ -15,8 +15,8 @@ import dev.seaworthy.engine.session.SessionLimits;
 public record ApplicationLimits(
         SessionLimits sessions, int eventsMax, long eventBytesMax, int timersPerEntryMax, long idleNanosMax) {
     /** Part of the stored state, so it must not follow {@link SessionLimits#DEFAULT} if that changes. */
-    public static final ApplicationLimits DEFAULT =
-            new ApplicationLimits(SessionLimits.DEFAULT, 65_536, 8L << 20, 256, 1_000_000_000L);
+    public static final ApplicationLimits DEFAULT = new ApplicationLimits(
+            new SessionLimits(10_000, 64, 64L << 20, 3_600_000_000_000L), 65_536, 8L << 20, 256, 1_000_000_000L);
 
     public ApplicationLimits {
         if (eventsMax < 1 || Math.min(eventBytesMax, Math.min(timersPerEntryMax, idleNanosMax)) < 1) {
