@@ -35,12 +35,11 @@ final class DrillObserver implements HostObserver {
 
     @Override
     public ReplicaObserver onOpening(HostStorage.Stored stored) {
-        ReplicaId id = stored.id();
         process.traceOpening(stored);
         return new ReplicaTracer(
                 process.machine.id,
-                event -> cluster.emit(id.groupId(), () -> unlessHalt(event.get())),
-                () -> opened.get(id),
+                event -> cluster.emit(stored.id().groupId(), () -> unlessHalt(event.get())),
+                () -> opened.get(stored.id()),
                 HostNetwork::numberOf);
     }
 
@@ -78,6 +77,11 @@ final class DrillObserver implements HostObserver {
                     @Override
                     public void read(long firstIndex, long lastIndex) {
                         log.read(firstIndex, lastIndex);
+                    }
+
+                    @Override
+                    public boolean hasHeadroom() {
+                        return log.hasHeadroom();
                     }
                 };
             }
