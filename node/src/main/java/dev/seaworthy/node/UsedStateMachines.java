@@ -79,7 +79,7 @@ final class UsedStateMachines {
     }
 
     private static void requireReusable(Use before, RaftNodeBuilder wanted) {
-        String advice = ": give each node that is started a new state machine, by stateMachine(new …)";
+        String advice = ": give each node that is started a new state machine, by stateMachine(new ...)";
         if (before.running) {
             throw new IllegalArgumentException("node " + wanted.member.nodeId()
                     + " cannot use this state machine, because"

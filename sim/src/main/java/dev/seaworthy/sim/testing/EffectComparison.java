@@ -75,7 +75,7 @@ final class EffectComparison<S> {
             if (operation == null || !Objects.equals(model.partitionOf(operation), partition)) {
                 throw new InvalidTestException(
                         "the model " + model.name() + " expects the timer '" + id + "' in partition " + partition
-                                + ", but timers(…) gives no call in that partition for this id",
+                                + ", but timers(...) gives no call in that partition for this id",
                         null);
             }
         }

@@ -96,7 +96,7 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
         if (operation.isFail()) {
             return describe.append("  (no effect)").toString();
         }
-        return describe.append(operation.isInfo() ? "  (outcome unknown)" : "  → " + operation.output())
+        return describe.append(operation.isInfo() ? "  (outcome unknown)" : "  -> " + operation.output())
                 .toString();
     }
 }

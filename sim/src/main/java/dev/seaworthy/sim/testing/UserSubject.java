@@ -37,7 +37,7 @@ record UserSubject(
     void requireWorkload() {
         if (workload == null) {
             throw new IllegalStateException(
-                    "the simulation has no workload: say what clients ask, by workload(…), before it is run");
+                    "the simulation has no workload: say what clients ask, by workload(...), before it is run");
         }
     }
 

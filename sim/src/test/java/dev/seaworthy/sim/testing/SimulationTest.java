@@ -366,7 +366,7 @@ class SimulationTest {
                 List.<Executable>of(unfinished::run, () -> unfinished.replay(scenario), () -> unfinished.runs())) {
             IllegalStateException refused = assertThrows(IllegalStateException.class, door);
             assertEquals(
-                    "the simulation has no workload: say what clients ask, by workload(…), before it is run",
+                    "the simulation has no workload: say what clients ask, by workload(...), before it is run",
                     refused.getMessage());
         }
         assertTrue(unfinished.workload(CountingMachine::call).run().isClean());

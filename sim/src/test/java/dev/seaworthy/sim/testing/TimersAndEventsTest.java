@@ -115,6 +115,6 @@ class TimersAndEventsTest {
 
         InvalidTestException mistake = assertThrows(InvalidTestException.class, simulation::run);
 
-        assertTrue(mistake.getMessage().contains("timers(…) gives no call"), mistake::getMessage);
+        assertTrue(mistake.getMessage().contains("timers(...) gives no call"), mistake::getMessage);
     }
 }

@@ -154,8 +154,9 @@ public final class Trial {
                         + " and will be replayed first in future runs. Report: " + page + ". " + result.violations()
                         + " of "
                         + result.totals().seeds()
-                        + (result.totals().seeds() == 1 ? " seed" : " seeds") + " failed.\nTo repeat the seed, set -D"
-                        + TrialProvider.FROM + "=" + first.seed() + " -D" + TrialProvider.SEEDS + "=1.",
+                        + (result.totals().seeds() == 1 ? " seed" : " seeds")
+                        + " failed.\nTo repeat the run before shrinking, set -D" + TrialProvider.FROM + "="
+                        + first.seed() + " -D" + TrialProvider.SEEDS + "=1.",
                 small.cause().orElse(null));
     }
 

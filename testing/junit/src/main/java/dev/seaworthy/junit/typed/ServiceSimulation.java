@@ -152,7 +152,7 @@ public final class ServiceSimulation<S> {
 
     Workload checkedWorkload() {
         if (scripts.isEmpty()) {
-            throw new IllegalStateException("the simulation has nothing to try: add a script with calls(…)");
+            throw new IllegalStateException("the simulation has nothing to try: add a script with calls(...)");
         } else if (checks.readsCode()) {
             CodeCheck.requireDeterministic(definitionOf(service));
         }
