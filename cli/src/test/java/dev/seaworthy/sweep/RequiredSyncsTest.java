@@ -35,7 +35,7 @@ class RequiredSyncsTest {
     private record Case(Sweep sweep, long seed, Trial.Setup setup, int call) {}
 
     private final Map<Site, List<Case>> cases =
-            new TreeMap<>(Comparator.comparing(Site::method).thenComparing(Site::line));
+            new TreeMap<>(Comparator.comparing(Site::method).thenComparingInt(Site::line));
 
     @Test
     void everySyncIsListedAndThoseWithoutAReasonAreMissedIfIgnored() throws IOException {

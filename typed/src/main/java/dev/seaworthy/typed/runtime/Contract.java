@@ -58,6 +58,7 @@ public record Contract(Class<?> type, int version, int minimumVersion, Map<Strin
     }
 
     /** Implements the interface. */
+    @SuppressWarnings("ReferenceEquality") // this is the proxy's equals
     public Object proxy(Handler handler) {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getDeclaringClass() != Object.class) {

@@ -99,7 +99,7 @@ record TableScan<K, V>(Source<K, V> source, byte[] lower, byte[] upper, boolean 
                         return next.isPresent();
                     }
 
-                    /** Keeps even a parallel stream on the transaction's thread. */
+                    // Keeps even a parallel stream on the transaction's thread.
                     @Override
                     public Spliterator<T> trySplit() {
                         return null;
