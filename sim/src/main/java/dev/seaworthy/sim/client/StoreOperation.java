@@ -48,17 +48,6 @@ record StoreOperation(
     private static final Keyword ACTUAL = new Keyword("actual");
     private static final int OLD_PAIRS_MAX = 2;
 
-    StoreOperation(
-            int client,
-            long number,
-            StoreOperationKind kind,
-            String key,
-            String value,
-            String expected,
-            long revision) {
-        this(client, number, kind, key, value, expected, revision, null);
-    }
-
     /** The same operation, sent by a user. */
     StoreOperation by(Identity user) {
         return user == null ? this : new StoreOperation(client, number, kind, key, value, expected, revision, user);

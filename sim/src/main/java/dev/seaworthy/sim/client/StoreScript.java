@@ -78,7 +78,7 @@ final class StoreScript implements Script {
         StoreOperationKind kind = kind(number);
         String value = kind == StoreOperationKind.PUT || kind == StoreOperationKind.CAS ? value(client, number) : null;
         String expected = kind == StoreOperationKind.CAS ? expected(number, seen[key]) : null;
-        return new StoreOperation(client, number, kind, "k" + key, value, expected, 0);
+        return new StoreOperation(client, number, kind, "k" + key, value, expected, 0, null);
     }
 
     @Override
@@ -132,14 +132,14 @@ final class StoreScript implements Script {
         if (kind < 4) {
             String first = rest % 3 == 0 ? "k1" : "k0";
             long revision = kind == 0 ? 0 : near;
-            return new StoreOperation(client, number, StoreOperationKind.RANGE, first, null, null, revision);
+            return new StoreOperation(client, number, StoreOperationKind.RANGE, first, null, null, revision, null);
         }
         if (kind == 4) {
-            return new StoreOperation(client, number, StoreOperationKind.COMPACT, null, null, null, near);
+            return new StoreOperation(client, number, StoreOperationKind.COMPACT, null, null, null, near, null);
         }
         String key = "t" + rest % TRANSACTION_KEYS;
         String value = value(client, number);
-        return new StoreOperation(client, number, StoreOperationKind.TRANSACTION, key, value, null, near);
+        return new StoreOperation(client, number, StoreOperationKind.TRANSACTION, key, value, null, near, null);
     }
 
     private StoreOperationKind kind(long number) {

@@ -10,9 +10,6 @@ public interface BackingStoreFactory {
     /** No backing stores: disks keep their data only in memory. */
     BackingStoreFactory NONE = (node, disk) -> null;
 
-    /** {@link #segments} with the faults of one seed. */
-    BackingStoreFactory SEGMENTS = segments(0);
-
     /** Every disk is also a segment store, on simulated files with faults that the seed draws. */
     static BackingStoreFactory segments(long seed) {
         KeyedRandom draws = new KeyedRandom(seed);

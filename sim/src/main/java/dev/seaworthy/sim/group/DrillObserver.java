@@ -66,24 +66,11 @@ final class DrillObserver implements HostObserver {
         return new TurnObserver() {
             @Override
             public LogStore observe(LogStore log) {
-                return new LogStore() {
-                    @Override
-                    public void submit(StorageBatch batch) {
-                        cluster.emit(
-                                id.groupId(), () -> StoredEntries.submitted(node, batch, command -> Optional.empty()));
-                        log.submit(batch);
-                    }
+                return new ObservedLog(log, this::onSubmit, firstIndex -> {});
+            }
 
-                    @Override
-                    public void read(long firstIndex, long lastIndex) {
-                        log.read(firstIndex, lastIndex);
-                    }
-
-                    @Override
-                    public boolean hasHeadroom() {
-                        return log.hasHeadroom();
-                    }
-                };
+            private void onSubmit(StorageBatch batch) {
+                cluster.emit(id.groupId(), () -> StoredEntries.submitted(node, batch, command -> Optional.empty()));
             }
 
             @Override

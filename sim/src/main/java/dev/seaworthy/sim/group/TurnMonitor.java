@@ -67,29 +67,20 @@ final class TurnMonitor implements TurnObserver {
 
     @Override
     public LogStore observe(LogStore log) {
-        return new LogStore() {
-            @Override
-            public void submit(StorageBatch batch) {
-                writes.add(new Write(batch.ioSeq(), process.localNanos()));
-                reads.written(replica.core().configuration().members());
-                owner.emit(() -> StoredEntries.submitted(node, batch, command -> Optional.empty()));
-                log.submit(batch);
-            }
+        return new ObservedLog(log, this::onSubmit, this::onRead);
+    }
 
-            @Override
-            public void read(long firstIndex, long lastIndex) {
-                reads.requested(
-                        replica.core().term(),
-                        firstIndex,
-                        replica.core().configuration().members());
-                log.read(firstIndex, lastIndex);
-            }
+    private void onSubmit(StorageBatch batch) {
+        writes.add(new Write(batch.ioSeq(), process.localNanos()));
+        reads.written(replica.core().configuration().members());
+        owner.emit(() -> StoredEntries.submitted(node, batch, command -> Optional.empty()));
+    }
 
-            @Override
-            public boolean hasHeadroom() {
-                return log.hasHeadroom();
-            }
-        };
+    private void onRead(long firstIndex) {
+        reads.requested(
+                replica.core().term(),
+                firstIndex,
+                replica.core().configuration().members());
     }
 
     @Override

@@ -85,11 +85,6 @@ public final class KvReference {
         compacted = amount == 0 ? compacted : revision();
     }
 
-    /** Executes a command at cluster time 0 and returns the reply. */
-    public KvReply apply(KvCommand command) {
-        return apply(command, 0);
-    }
-
     /** Executes a command at this cluster time and returns the reply. */
     public KvReply apply(KvCommand command, long nowNanos) {
         boolean ofMembers = command instanceof LeaseCommand.Enable

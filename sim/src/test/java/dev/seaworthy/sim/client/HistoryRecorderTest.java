@@ -224,7 +224,7 @@ class HistoryRecorderTest {
     }
 
     private StoreOperation operation(StoreOperationKind kind, String value, String expected) {
-        return new StoreOperation(1, operations++, kind, "k0", value, expected, 0);
+        return new StoreOperation(1, operations++, kind, "k0", value, expected, 0, null);
     }
 
     private void executed(StoreOperation operation) {

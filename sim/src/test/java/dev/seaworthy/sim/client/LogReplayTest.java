@@ -56,8 +56,8 @@ class LogReplayTest {
     @Test
     void aVersionThatSurvivesADeletionIsFound() {
         KvReference reference = new KvReference();
-        replay.executed(1, 1, 0, command("k0"), answer(reference.apply(put("k0"))));
-        KvReply second = reference.apply(put("k0")); // without the deletion that the log has in between
+        replay.executed(1, 1, 0, command("k0"), answer(reference.apply(put("k0"), 0)));
+        KvReply second = reference.apply(put("k0"), 0); // without the deletion that the log has in between
         StoreOperation delete = operation(StoreOperationKind.DELETE, "k0", null, 0);
         machine.apply(1, 0, command("k0"));
         replay.executed(2, 1, 1, delete.encode(), answer(KvCodec.decodeReply(machine.apply(2, 0, delete.encode()))));
@@ -105,7 +105,7 @@ class LogReplayTest {
     }
 
     private StoreOperation operation(StoreOperationKind kind, String key, String value, long revision) {
-        return new StoreOperation(1, operations++, kind, key, value, null, revision);
+        return new StoreOperation(1, operations++, kind, key, value, null, revision, null);
     }
 
     private static Put put(String key) {

@@ -30,7 +30,7 @@ class SegmentBackingStoreTest {
             Scenario scenario = new RaftSimulator().scenario(2 * seed, 0);
             assertEquals(
                     ScenarioRun.runOn(BackingStoreFactory.NONE, scenario, null),
-                    ScenarioRun.runOn(BackingStoreFactory.SEGMENTS, scenario, null));
+                    ScenarioRun.runOn(BackingStoreFactory.segments(0), scenario, null));
         }
     }
 

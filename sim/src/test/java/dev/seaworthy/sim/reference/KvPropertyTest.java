@@ -171,7 +171,7 @@ class KvPropertyTest {
             byte[] bytes = KvCodec.encode(command);
             assertEquals(command, KvCodec.decodeCommand(bytes));
             refusesAllButAllOf(bytes, KvCodec::decodeCommand);
-            KvReply reply = reference.apply(command);
+            KvReply reply = reference.apply(command, 0);
             refusesAllButAllOf(KvCodec.encode(reply), KvCodec::decodeReply);
             assertEquals(reply, KvCodec.decodeReply(KvCodec.encode(reply)));
         }

@@ -41,7 +41,7 @@ class WatchOracleTest {
 
     private void execute(KvCommand command) {
         store.apply(++index, 0, KvCodec.encode(command));
-        reference.apply(command);
+        reference.apply(command, 0);
     }
 
     private static Put put(String key) {
