@@ -580,6 +580,10 @@
                             <signaturesFiles>
                                 <signaturesFile>${maven.multiModuleProjectDirectory}/build/rules/hash-order.txt</signaturesFile>
                             </signaturesFiles>
+                            <!-- It reports that order, outside any run. -->
+                            <excludes>
+                                <exclude>dev/seaworthy/sim/scratch/SampleProcess.class</exclude>
+                            </excludes>
                             <suppressAnnotations>
                                 <suppressAnnotation>**.LookupOnly</suppressAnnotation>
                             </suppressAnnotations>

@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -21,8 +22,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -43,7 +46,24 @@ public final class SampleProcess {
     private static final Predicate<String> IS_OF_APPLICATION =
             Pattern.compile("^(?!(java|jdk|sun|com\\.sun|user)\\.)").asPredicate();
 
+    /** @param pairOrders the {@link #pairOrders} of the JVM that had these effects */
+    record Report(List<List<String>> effects, List<String> pairOrders) implements Serializable {}
+
     private SampleProcess() {}
+
+    /**
+     * Two elements in the order of this JVM, for each layout that {@code Set.of} and {@code Map.of} can give them. A
+     * JVM draws its order at random when it starts, and no option sets it. A map of two keys has four slots.
+     */
+    static List<String> pairOrders() {
+        List<String> orders = new ArrayList<>(List.of(Set.of(0, 1).toString()));
+        for (int slot = 1; slot < 4; slot++) {
+            for (int lower = 0; lower < slot; lower++) {
+                orders.add(Map.of(lower, 0, slot, 0).toString());
+            }
+        }
+        return orders;
+    }
 
     /** Takes the folder of the files, and how many identity hashes to skip. */
     public static void main(String[] arguments) throws Exception {
@@ -60,7 +80,8 @@ public final class SampleProcess {
         }
         System.getProperties().putAll((Properties) read(folder.resolve("properties")));
         Sample sample = (Sample) read(folder.resolve("sample"));
-        write(folder.resolve("effects"), sample.run(SampleProcess.class.getClassLoader(), () -> {}));
+        List<List<String>> effects = sample.run(SampleProcess.class.getClassLoader(), () -> {});
+        write(folder.resolve("report"), new Report(effects, pairOrders()));
         System.exit(0);
     }
 
@@ -68,9 +89,7 @@ public final class SampleProcess {
      * @param number distinguishes the processes of one sample
      * @param loader that of the state machine
      */
-    @SuppressWarnings("unchecked") // main writes this type
-    static List<List<String>> run(
-            Sample sample, int number, Locale locale, String zone, ClassLoader loader, Runnable progress)
+    static Report run(Sample sample, int number, Locale locale, String zone, ClassLoader loader, Runnable progress)
             throws Exception {
         Path folder = Workspace.createRoot();
         try {
@@ -103,7 +122,7 @@ public final class SampleProcess {
             // Their options are among those of this JVM, and may open the port of a debugger.
             builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
             await(builder.start(), folder.resolve("log"), progress);
-            return (List<List<String>>) read(folder.resolve("effects"));
+            return (Report) read(folder.resolve("report"));
         } finally {
             Directories.delete(folder);
         }

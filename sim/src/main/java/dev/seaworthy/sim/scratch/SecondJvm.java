@@ -1,7 +1,9 @@
 package dev.seaworthy.sim.scratch;
 
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.scratch.SampleProcess.Report;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -30,10 +32,11 @@ public record SecondJvm(
                     + " the default locale or time zone; static fields with random values. If those"
                     + " are fixtures of the test, use constants, or call withoutScratchChecks().";
 
-    /** Two orders of two elements agree half of the time. */
+    /** Identity hashes give two elements the same order in half of all JVMs. */
     private static final int PROCESSES = 3;
 
-    private static final int CONFIRMATIONS_MAX = 10;
+    private static final int CONFIRMATIONS = 10;
+    private static final int PROCESSES_MAX = 30;
 
     /**
      * Returns the first difference.
@@ -54,33 +57,40 @@ public record SecondJvm(
         // Turkish has a decimal comma and other capitals, and these zones differ even in the minutes.
         Locale locale = Locale.getDefault().getLanguage().equals("tr") ? Locale.US : Locale.forLanguageTag("tr-TR");
         String zone = TimeZone.getDefault().getRawOffset() < 0 ? "Pacific/Chatham" : "Pacific/Marquesas";
-        List<List<String>> other = expected;
-        int number = 0;
-        while (other.equals(expected) && number < (hasFailedBefore ? CONFIRMATIONS_MAX : PROCESSES)) {
-            other = SampleProcess.run(sample, ++number, locale, zone, loader(), progress);
-        }
-        if (other.equals(expected)) {
+        Report here = new Report(expected, SampleProcess.pairOrders());
+        Report other = findDifferent(sample, here, hasFailedBefore ? CONFIRMATIONS : PROCESSES, locale, zone);
+        if (other == null) {
             return Optional.empty();
         }
-        for (int left = isAsExpectedHere(sample) ? CONFIRMATIONS_MAX : 0; left > 0; left--) {
-            List<List<String>> third = SampleProcess.run(
-                    sample, ++number, Locale.getDefault(), TimeZone.getDefault().getID(), loader(), progress);
-            if (!third.equals(other)) {
-                return Optional.of(
-                        difference(third, other) + ", which had the locale " + locale + " and the time zone " + zone);
-            }
+        String ownZone = TimeZone.getDefault().getID();
+        Report third = isAsExpectedHere(sample)
+                ? findDifferent(sample, other, CONFIRMATIONS, Locale.getDefault(), ownZone)
+                : null;
+        if (third == null) {
+            throw new IOException("the " + type.getName() + " that it creates is not set up like that of the test: "
+                    + difference(expected, other.effects()));
         }
-        throw new IOException("the " + type.getName() + " that it creates is not set up like that of the test: "
-                + difference(expected, other));
+        return Optional.of(difference(third.effects(), other.effects()) + ", which had the locale " + locale
+                + " and the time zone " + zone);
     }
 
-    private ClassLoader loader() {
-        return type.getClassLoader();
+    /** The first JVM with other effects, or null. JVMs are started until each pair has also had its other order. */
+    private Report findDifferent(Sample sample, Report known, int processesMin, Locale locale, String zone)
+            throws Exception {
+        List<String> unvaried = new ArrayList<>(known.pairOrders());
+        for (int number = 1; number <= (unvaried.isEmpty() ? processesMin : PROCESSES_MAX); number++) {
+            Report report = SampleProcess.run(sample, number, locale, zone, type.getClassLoader(), progress);
+            if (!report.effects().equals(known.effects())) {
+                return report;
+            }
+            unvaried.retainAll(report.pairOrders());
+        }
+        return null;
     }
 
     private boolean isAsExpectedHere(Sample sample) {
         try {
-            return sample.run(loader(), progress).equals(expected);
+            return sample.run(type.getClassLoader(), progress).equals(expected);
         } catch (Exception cannotBeCreated) {
             return false;
         }

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,11 +37,24 @@ class ScratchChecksTest {
     static final class OrderOfSet extends Tally {
         @Override
         long amount(byte[] command) {
-            // Each size has an order of its own, so that no two JVMs agree on all.
             return List.copyOf(Set.copyOf(LongStream.range(0, 3 + Math.floorMod(count, 200))
                             .boxed()
                             .toList()))
                     .hashCode();
+        }
+    }
+
+    static final class FirstOfSet extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return Set.of(1L, 2L).iterator().next();
+        }
+    }
+
+    static final class FirstOfMap extends Tally {
+        @Override
+        long amount(byte[] command) {
+            return Map.of("a", 1L, "b", 2L).values().iterator().next();
         }
     }
 
@@ -90,7 +105,7 @@ class ScratchChecksTest {
     void whatDiffersBetweenProcessesFailsAndIsReplayed() {
         for (Supplier<Tally> machines :
                 List.<Supplier<Tally>>of(OrderOfSet::new, IdentityHash::new, DefaultLocale::new, DefaultZone::new)) {
-            Simulation simulation = Tally.simulation(machines);
+            Simulation simulation = Tally.simulation(machines).onWarning(Assertions::fail);
             Failure failure = simulation.shrink(simulation.run().failures().get(0));
 
             assertEquals("ProcessIndependence", failure.property());
@@ -105,6 +120,22 @@ class ScratchChecksTest {
                         .failures()
                         .get(0)
                         .property());
+    }
+
+    /** Any two JVMs agree on such an order half of the time. */
+    @RepeatedTest(8)
+    void orderOfTwoElementsIsFoundInEveryRun() {
+        for (Supplier<Tally> machines : List.<Supplier<Tally>>of(FirstOfSet::new, FirstOfMap::new)) {
+            List<Failure> failures = Tally.simulation(machines)
+                    .seeds(1, 1)
+                    .onWarning(Assertions::fail)
+                    .run()
+                    .failures();
+
+            assertEquals(
+                    List.of("ProcessIndependence"),
+                    failures.stream().map(Failure::property).toList());
+        }
     }
 
     @Test
