@@ -113,7 +113,7 @@ public final class ServiceSimulation<S> {
         return new ServiceSimulation<>(service, scripts, checks, Objects.requireNonNull(earlier, "earlier"));
     }
 
-    /** Allows the class of the rules to call the JDK's clocks, random numbers and settings, for example for logging. */
+    /** Allows the rules to use the JDK's clocks, random numbers and settings, for example for logging. */
     public ServiceSimulation<S> withoutCodeCheck() {
         return with(new Checks(checks.invariants(), checks.specification(), false));
     }
