@@ -149,7 +149,7 @@ public final class Trial {
         Failure small = sequence.shrinkTries == 0 ? first : simulation.shrink(first, sequence.shrinkTries);
         Path file = sequence.folder.save(small);
         Path page = sequence.folder.report(file, simulation.report(small, "run the test of " + file.getFileName()));
-        throw new AssertionFailedError(
+        throw errorOf(
                 small + "\nThe scenario is saved in " + file
                         + " and will be replayed first in future runs. Report: " + page + ". " + result.violations()
                         + " of "
@@ -157,7 +157,7 @@ public final class Trial {
                         + (result.totals().seeds() == 1 ? " seed" : " seeds")
                         + " failed.\nTo repeat the run before shrinking, set -D" + TrialProvider.FROM + "="
                         + first.seed() + " -D" + TrialProvider.SEEDS + "=1.",
-                small.cause().orElse(null));
+                small);
     }
 
     private SimulationRunner runnerOf(SeededSimulation simulation) {
@@ -172,7 +172,7 @@ public final class Trial {
         }
         sequence.failed = true;
         boolean same = scenario.expect() == null || failure.get().violation().isAs(scenario.expect());
-        throw new AssertionFailedError(
+        throw errorOf(
                 "the scenario in " + saved
                         + (same
                                 ? " still fails"
@@ -180,6 +180,10 @@ public final class Trial {
                                         + ". Unless the code has changed since, "
                                         + UnrepeatableException.CAUSES)
                         + ".\n" + failure.get(),
-                failure.get().cause().orElse(null));
+                failure.get());
+    }
+
+    private static AssertionFailedError errorOf(String message, Failure failure) {
+        return new AssertionFailedError(ConsoleText.of(message), failure.cause().orElse(null));
     }
 }
