@@ -9,11 +9,23 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.node.runtime.CallbackExecutor;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 class NodeObserverTest {
+    /** All events have default methods, so the compiler accepts an observer that drops one. */
+    @Test
+    void noEventIsLeftToItsDefaultMethod() {
+        assertEquals(
+                List.of(),
+                Stream.of(NodeObserver.class.getMethods())
+                        .filter(Method::isDefault)
+                        .toList());
+    }
+
     @Test
     void aDiskThatIsSlowForMomentsDoesNotFillTheLog() {
         Logger logger = (Logger) LoggerFactory.getLogger(NodeObserver.class);

@@ -45,6 +45,34 @@ class CheckWorkloadsTest {
         }
     }
 
+    /** Fails only when a report needs an operation in words. */
+    public static final class Undescribed implements Model<Long> {
+        @Override
+        public String name() {
+            return "undescribed";
+        }
+
+        @Override
+        public Long initial() {
+            return 0L;
+        }
+
+        @Override
+        public Long step(Long state, Operation operation) {
+            return state;
+        }
+
+        @Override
+        public boolean isReadOnly(Operation operation) {
+            return true;
+        }
+
+        @Override
+        public String describe(Operation operation) {
+            throw new UnsupportedOperationException("not yet");
+        }
+    }
+
     private static String call(String function, String input, String output) {
         return "{:process 0 :type :invoke :f :%1$s :value %2$s}\n{:process 0 :type :ok :f :%1$s :value %3$s}\n"
                 .formatted(function, input, output);
@@ -156,6 +184,16 @@ class CheckWorkloadsTest {
         assertRefused("Clock.step(CheckWorkloadsTest.java:", check(call("now", "nil", ":noon"), model));
         assertRefused("does not implement", check(call("now", "nil", "1"), "--model=java.lang.String"));
         assertRefused("a class of your own", check(call("now", "nil", "1")));
+    }
+
+    @Test
+    void modelThatFailsInAReportIsNamed() throws IOException {
+        String model = "--model=" + Undescribed.class.getName();
+        check(call("now", "nil", "1"), model).expect(0);
+
+        assertRefused(
+                "Undescribed.describe(CheckWorkloadsTest.java:",
+                check(call("now", "nil", "1"), model, "--html=" + folder.resolve("page.html")));
     }
 
     @ParameterizedTest

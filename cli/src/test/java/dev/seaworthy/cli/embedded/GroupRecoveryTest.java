@@ -192,6 +192,19 @@ class GroupRecoveryTest {
     }
 
     @Test
+    void commandsForAMemberNameTheOptionsForAHost() throws Exception {
+        start("own", 2, false);
+        createWithOneCommand(7, 1L);
+        cluster.stop(2);
+        cluster.stop(1);
+
+        assertFails(2, "snapshot save ~/one --allow-stale --data ~/own/host-1", "To save it, give --group");
+        run("snapshot save ~/one --allow-stale --data ~/own/host-1 --group 7").expect(0);
+        assertFails(2, "recover --data ~/own/host-1", "To recover its catalog, give --group 0");
+        run("recover --data ~/own/host-1 --group 0 --lost 2").expect(0);
+    }
+
+    @Test
     void programSavesAndRestoresGroups() throws Exception {
         start("own", 1, true);
         createWithOneCommand(7, 1L);
