@@ -147,6 +147,18 @@ class SendQueueTest {
     }
 
     @Test
+    void chunkThatWasStillQueuedWhenTheConnectionEndedCanBeRepeated() {
+        SendQueue queue = queue(10, 100, 100);
+        OutboundFrame chunk = frame(FrameRank.DATA, 1);
+        queue.add(chunk);
+
+        queue.clear();
+        queue.add(chunk);
+
+        assertEquals(List.of(chunk), drained(queue));
+    }
+
+    @Test
     void copyOfAForwardingFrameIsDroppedOnlyIfItIsLarge() {
         SendQueue queue = queue(10, 10_000, 100);
         OutboundFrame large = forwarding(200);
