@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.machine.CommandContext;
@@ -43,6 +44,12 @@ class DatabaseTest {
                     text + "\ud800", text.equals("never") ? Duration.ofSeconds(Long.MAX_VALUE) : Duration.ofNanos(3));
             context.cancel("c4\ud800");
             context.publish("topic", text.getBytes(UTF_8));
+            if (text.equals("reuse")) {
+                byte[] buffer = {1};
+                context.publish("reused", buffer);
+                buffer[0] = 2;
+                context.publish("reused", buffer);
+            }
             if (text.equals("fail")) {
                 throw new IOException("planted");
             }
@@ -140,6 +147,17 @@ class DatabaseTest {
         assertEquals(SessionReply.Status.REPEATED, reply.status());
         assertEquals("a v1", new String(reply.result(), UTF_8));
         assertEquals(List.of("a"), calls);
+    }
+
+    @Test
+    void eventsPublishedFromOneBufferKeepTheirPayloadsAfterARestart() throws Exception {
+        apply(withSession(), command(1, 1, "reuse"));
+
+        assertEquals(List.of(0, 1), List.copyOf(records.keySet()), "the restart replays the call");
+        EventLog.Page page = open().application().view().events().read("reused", 1, Long.MAX_VALUE);
+        assertEquals(
+                List.of(1, 2),
+                page.events().stream().map(event -> (int) event.payload()[0]).toList());
     }
 
     @Test
