@@ -40,6 +40,9 @@ final class SweptCluster {
 
     Predicate<Bundle.Item> delivers = item -> true;
 
+    /** Runs when a host has received a backup, before that replaces any replica. */
+    Runnable beforeRestore = () -> {};
+
     /** Those of host 1, whose end also ends the operator's command. */
     private final Faults faults;
 

@@ -164,6 +164,7 @@ final class SweptHost implements DirectConnection.Host, HostStart.Listener {
 
     @Override
     public ReplicaImage load(long groupId, boolean acceptsDamagedDatabase, InputStream backup) throws IOException {
+        cluster.beforeRestore.run();
         BackupLoader loader = new BackupLoader(ApplicationLimits.DEFAULT, 1_000, acceptsDamagedDatabase);
         return cluster.isDurable
                 ? databases.loadBackup(groupId, loader, backup)
