@@ -9,6 +9,7 @@ import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** Checks that a removed host, when it is started again, stops its old replicas and causes no election. */
 record RemovedHostOracle(World world, HostCluster cluster) {
@@ -36,10 +37,14 @@ record RemovedHostOracle(World world, HostCluster cluster) {
             return;
         }
         long elections = electionsOfLiveGroups();
+        // A fault of another host, or its restart by the operator, is a cause of elections, too.
+        LongSupplier others =
+                () -> world.disturbances().count() - world.disturbances().count(node);
+        long othersBefore = others.getAsLong();
         world.checkAfter(TimeBound.RETRIES.nanos(world.scenario()), () -> {
             if (machine.process != null && machine.process.host().status().groups() > 0) {
                 world.report(REMOVED_HOST, "STILL_RUNS", Sentence.node(node), " runs its old replicas");
-            } else if (electionsOfLiveGroups() != elections) {
+            } else if (electionsOfLiveGroups() != elections && others.getAsLong() == othersBefore) {
                 world.report(REMOVED_HOST, "ELECTION", Sentence.node(node), " has caused an election");
             } else {
                 check(node + 1, done);
