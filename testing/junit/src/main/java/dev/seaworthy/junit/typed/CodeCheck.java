@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Looks for calls that give each replica its own value. Runs would miss many: all simulated replicas share one process,
  * and agree on whether a deadline is before {@code Instant.now()}.
  *
- * <p>It starts at the commands and initializers of the rules, and follows calls within their folder or jar. For objects
- * other than the rules, it takes the declared type as the actual one. For a single use.
+ * <p>It starts at the commands, callbacks and initializers of the rules, and follows calls within their folder or jar.
+ * For objects other than the rules, it takes the declared type as the actual one. For a single use.
  */
 final class CodeCheck {
     private static final Pattern FORBIDDEN = Pattern.compile("java\\.(?:\\w+\\.)+("
@@ -44,8 +44,8 @@ final class CodeCheck {
         Set<String> signatures = new HashSet<>();
         for (CompiledMethod method : check.methodsOf(check.rules).toList()) {
             ServiceMethod declared = definition.contract().methods().get(method.name());
-            boolean isCommand = declared != null && declared.kind() != ServiceMethod.Kind.QUERY;
-            if (method.name().startsWith("<") || (isCommand && signatures.add(method.name() + method.descriptor()))) {
+            boolean isRoot = declared == null ? check.isCallback(method) : declared.kind() != ServiceMethod.Kind.QUERY;
+            if (method.name().startsWith("<") || (isRoot && signatures.add(method.name() + method.descriptor()))) {
                 check.visit(method, method.describe());
             }
         }
@@ -87,7 +87,7 @@ final class CodeCheck {
 
     /** Whether a method is presumably called through a supertype, where the call cannot be followed. */
     private boolean isCallback(CompiledMethod method) {
-        return method.owner().isAnonymousClass()
+        return (method.owner().isAnonymousClass() && method.owner() != rules)
                 || Stream.of(method.owner().getInterfaces())
                         .flatMap(it -> Stream.of(it.getMethods()))
                         .anyMatch(it ->

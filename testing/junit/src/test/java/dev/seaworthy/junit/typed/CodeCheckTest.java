@@ -215,8 +215,28 @@ class CodeCheckTest {
         }
     }
 
+    static final class OwnFunction extends Correct implements LongUnaryOperator {
+        @Override
+        public long accept(long id) {
+            return LongStream.of(id).map(this).sum();
+        }
+
+        @Override
+        public long applyAsLong(long id) {
+            return id + System.currentTimeMillis();
+        }
+    }
+
     @Test
     void codeThatNoCommandReachesIsNotBlamed() {
+        assertDoesNotThrow(() -> check(tx -> new Correct() {
+            @Override
+            public long age(long id) {
+                return LongStream.of(id)
+                        .map(it -> System.currentTimeMillis() - it)
+                        .sum();
+            }
+        }));
         assertDoesNotThrow(() -> check(tx -> new WithUnusedMethods()));
         assertDoesNotThrow(() -> check(tx -> new WithUntimed()));
         assertDoesNotThrow(() -> check(tx -> new Correct()));
@@ -252,6 +272,7 @@ class CodeCheckTest {
     @Test
     void callInAFunctionForALibraryIsFound() {
         assertFinds("Dice.applyAsLong calls Math.random during ThroughLibrary.accept", tx -> new ThroughLibrary());
+        assertFinds("OwnFunction.applyAsLong calls System.currentTimeMillis", tx -> new OwnFunction());
     }
 
     @Test
