@@ -12,6 +12,11 @@ public sealed interface ApplicationCommand {
     /** Returns the encoding for the log. */
     byte[] encode();
 
+    /** Returns bytes that are equal for a proposal and for every entry that a leader may append for it. */
+    default byte[] identity() {
+        return encode();
+    }
+
     /**
      * A client's command.
      *

@@ -151,6 +151,19 @@ class ApplicationTest {
                 cluster.await(cluster.submit(2, Submit.open())));
     }
 
+    @Test
+    void stampedCommandThatADeadLeaderHasCommittedIsUnknown() {
+        cluster = new TestCluster(id -> new ApplicationStateMachine(new Publisher(1, true), ApplicationLimits.DEFAULT));
+        cluster.electFirstNode();
+        openSession();
+        cluster.delivers = sent -> !(sent.isForwarding() && sent.from() == 1);
+        Pending<Submitted> command = submit(2, "a", 1);
+        cluster.run(20 * MILLI);
+        cluster.isolate(1);
+
+        assertEquals(new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN), cluster.await(command));
+    }
+
     private static HostedApplication announcingCheckpoints(HostedApplication application) {
         return (HostedApplication) Proxy.newProxyInstance(
                 HostedApplication.class.getClassLoader(),
@@ -172,7 +185,7 @@ class ApplicationTest {
 
     private static HostedApplication application(int version) {
         return new ApplicationStateMachine(
-                new Publisher(version),
+                new Publisher(version, false),
                 new ApplicationLimits(ApplicationLimits.DEFAULT.sessions(), RETAINED, 1 << 20, 1, TIMEOUT));
     }
 
@@ -198,7 +211,12 @@ class ApplicationTest {
     }
 
     /** Publishes to the topic of each letter, or else schedules a timer. Answers with the command's version. */
-    private record Publisher(int version) implements InMemoryStateMachine {
+    private record Publisher(int version, boolean stamps) implements InMemoryStateMachine {
+        @Override
+        public boolean usesStamps(int clusterVersion) {
+            return stamps;
+        }
+
         @Override
         public byte[] apply(CommandContext context, byte[] command) {
             for (byte topic : command) {

@@ -1,5 +1,8 @@
 package dev.seaworthy.server.forward;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask;
 import java.util.function.Consumer;
@@ -37,11 +40,18 @@ public final class ForwardedTask {
         mayBeInLog = !(submit.task() instanceof LeaderTask.Command);
     }
 
-    /** Equal commands have equal checksums. A collision only makes an outcome unknown that could have been certain. */
+    /**
+     * A command and its entry in the log have equal checksums, whatever the leader has added. A collision only makes an
+     * outcome unknown that could have been certain.
+     */
     static long checksum(byte[] command) {
+        CommandPrefix application = CompositeStateMachine.APPLICATION;
+        byte[] identity = application.matches(command)
+                ? ApplicationCommand.decode(application.remove(command)).identity()
+                : command;
         CRC32C crc = new CRC32C();
-        crc.update(command);
-        return (long) command.length << Integer.SIZE | crc.getValue();
+        crc.update(identity);
+        return (long) identity.length << Integer.SIZE | crc.getValue();
     }
 
     long number() {
