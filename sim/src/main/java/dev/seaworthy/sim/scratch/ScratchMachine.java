@@ -11,6 +11,9 @@ import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
 import dev.seaworthy.sim.world.MachineClock;
 import dev.seaworthy.storage.Directories;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,6 +24,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +80,49 @@ public final class ScratchMachine {
                 return use.with(new ScratchMachine(created));
             }
         }
+    }
+
+    /** The state, time and timers of an instance in memory at one moment. Immutable. */
+    @OutsideTheWorld
+    public static final class Checkpoint {
+        private final byte[] snapshot;
+        private final TreeMap<String, Long> deadlines;
+        private final long index;
+        private final long timeNanos;
+
+        private Checkpoint(ScratchMachine source) throws IOException {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            ((StateMachine) source.machine).snapshot().writeTo(out);
+            snapshot = out.toByteArray();
+            deadlines = new TreeMap<>(source.deadlines);
+            index = source.index;
+            timeNanos = source.timeNanos;
+        }
+
+        /** The size of the state. */
+        public int bytes() {
+            return snapshot.length;
+        }
+
+        /** Returns an independent instance that continues from here. */
+        public ScratchMachine restoreInto(StateMachine empty) throws IOException {
+            empty.restore(new ByteArrayInputStream(snapshot));
+            ScratchMachine copy = new ScratchMachine(empty);
+            copy.deadlines.putAll(deadlines);
+            copy.index = index;
+            copy.timeNanos = timeNanos;
+            return copy;
+        }
+    }
+
+    /** Only for a state machine in memory. */
+    public Checkpoint checkpoint() throws IOException {
+        return new Checkpoint(this);
+    }
+
+    /** The deadlines of the pending timers by their ids, as a copy. */
+    public Map<String, Long> timers() {
+        return new TreeMap<>(deadlines);
     }
 
     public Class<?> type() {

@@ -174,7 +174,10 @@ public final class GroupSimulation implements SeededSimulation {
         return new GroupSimulation(subject, settings.withWarnings(listener), groupsMax);
     }
 
-    /** Omits what follows clean seeds: the sample of calls in other JVMs, and the empty and truncated commands. */
+    /**
+     * Omits what follows clean seeds: the sample of calls in other JVMs, the empty and truncated commands, and the
+     * extreme arguments of a typed service.
+     */
     public GroupSimulation withoutScratchChecks() {
         return new GroupSimulation(subject, settings.withoutScratchChecks(), groupsMax);
     }

@@ -36,7 +36,8 @@ final class ScratchChecks {
     private final WorkloadSpec workload;
     private final ScratchMachine.Factory machines;
     private final Consumer<String> warnings;
-    private final List<ScratchMachine.Input> inputs = new ArrayList<>();
+    private final Consumer<List<String>> findings;
+    private final List<InspectingWorkload.Sampled> sample = new ArrayList<>();
     private final List<List<String>> effects = new ArrayList<>();
     private final TreeMap<String, ScratchMachine.Input> commandsByFunction = new TreeMap<>();
 
@@ -44,7 +45,10 @@ final class ScratchChecks {
         T run(Runnable progress) throws Exception;
     }
 
-    ScratchChecks(UserSubject subject, ScratchMachine.Factory machines, Settings settings) {
+    /** @param findings receives the warnings of an {@link InspectingWorkload} */
+    ScratchChecks(
+            UserSubject subject, ScratchMachine.Factory machines, Settings settings, Consumer<List<String>> findings) {
+        this.findings = findings;
         this.subject = subject;
         this.machines = machines;
         warnings = settings.warnings();
@@ -61,6 +65,8 @@ final class ScratchChecks {
                 failure -> "the checks in a second JVM and of truncated commands did not run,"
                         + " because a sample of the workload has failed on one instance: "
                         + Stacks.describe(failure));
+        List<ScratchMachine.Input> inputs =
+                sample.stream().map(InspectingWorkload.Sampled::input).toList();
         Optional<String> difference = type.flatMap(found -> orWarn(
                 progress -> new SecondJvm(found, inputs, effects, progress)
                         .compare(origin, hasFailedBefore)
@@ -68,6 +74,12 @@ final class ScratchChecks {
                 failure -> "the check in a second JVM did not run: " + failure.getMessage()));
         if (type.isPresent() && difference.isEmpty() && !hasFailedBefore) {
             truncateCommands();
+            if (subject.workload() instanceof InspectingWorkload inspecting) {
+                orWarn(
+                                progress -> inspecting.warningsFrom(sample, progress),
+                                failure -> "the workload's own checks did not finish: " + Stacks.describe(failure))
+                        .ifPresent(findings);
+            }
         }
         return difference.map(
                 it -> new Violation(new Violated(SecondJvm.PROPERTY, "DIFFERS_BY_PROCESS", Sentence.of(it), null), 0));
@@ -82,7 +94,10 @@ final class ScratchChecks {
                 number < workload.operationsPerClient() + subject.closing().size();
                 number++) {
             if (number == 2 * workload.operationsPerClient() / 3) {
-                call(machine, new ScratchMachine.Input(ScratchMachine.Kind.TIMERS, new byte[0], 1, "the next timers"));
+                call(
+                        machine,
+                        new ScratchMachine.Input(ScratchMachine.Kind.TIMERS, new byte[0], 1, "the next timers"),
+                        null);
             }
             for (Script script : scripts) {
                 progress.run();
@@ -93,7 +108,7 @@ final class ScratchChecks {
                         operation.version(),
                         operation.describe());
                 if (input.version() <= machine.version()) {
-                    script.decodeAnswer(operation, call(machine, input));
+                    script.decodeAnswer(operation, call(machine, input, ((UserOperation) operation).call()));
                     commandsByFunction.computeIfAbsent(
                             operation.function(), first -> operation.isRead() ? null : input);
                 }
@@ -102,9 +117,9 @@ final class ScratchChecks {
         return machine.type();
     }
 
-    private byte[] call(ScratchMachine machine, ScratchMachine.Input input) throws Exception {
+    private byte[] call(ScratchMachine machine, ScratchMachine.Input input, Call call) throws Exception {
         byte[] answer = machine.call(input);
-        inputs.add(input);
+        sample.add(new InspectingWorkload.Sampled(input, call));
         effects.add(machine.effects());
         return answer;
     }

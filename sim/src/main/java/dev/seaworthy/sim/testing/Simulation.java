@@ -312,7 +312,10 @@ public final class Simulation implements SeededSimulation {
         return runner().shrink(failure, triesMax);
     }
 
-    /** Omits what follows clean seeds: the sample of calls in other JVMs, and the empty and truncated commands. */
+    /**
+     * Omits what follows clean seeds: the sample of calls in other JVMs, the empty and truncated commands, and the
+     * extreme arguments of a typed service.
+     */
     public Simulation withoutScratchChecks() {
         return with(settings.withoutScratchChecks());
     }

@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -62,6 +63,7 @@ public final class SimulationRunner {
     private final Subject subject;
     private final Settings settings;
     private List<String> origin = List.of();
+    private Set<String> delivered = new TreeSet<>();
     private RunSink observer = (atNanos, event) -> {};
 
     SimulationRunner(SeededSimulation simulation, Subject subject, Settings settings) {
@@ -80,6 +82,12 @@ public final class SimulationRunner {
     /** Names the class by which a second JVM can create this simulation's state machine, and its argument. */
     public SimulationRunner createdBy(Class<? extends MachineSource> source, String argument) {
         origin = List.of(source.getName(), argument);
+        return this;
+    }
+
+    /** Omits the warnings of an {@link InspectingWorkload} that are in this set, and adds the others to it. */
+    public SimulationRunner warningOnce(Set<String> earlier) {
+        delivered = earlier;
         return this;
     }
 
@@ -103,6 +111,8 @@ public final class SimulationRunner {
 
     /** The same without the checks on scratch instances. */
     public SimulationResult runSeeds() {
+        // The warnings may explain why the runs do not end, or end the JVM.
+        inspecting().ifPresent(it -> deliver(it.warningsBeforeSeeds()));
         Map<Long, String> hashes = new ConcurrentSkipListMap<>();
         boolean hasGroups = simulation instanceof GroupSimulation;
         CampaignResult result = settings.run(seed -> {
@@ -110,6 +120,7 @@ public final class SimulationRunner {
             hashes.put(seed, run.hash());
             return run;
         });
+        inspecting().filter(any -> result.violations() == 0).ifPresent(it -> deliver(it.warningsAfterSeeds()));
         List<Failure> failures = result.findings().stream()
                 .limit(Simulation.FAILURES_MAX)
                 .map(this::explain)
@@ -120,6 +131,20 @@ public final class SimulationRunner {
                 result.violations(),
                 failures,
                 hasGroups ? result.totals().hash() : combine(hashes));
+    }
+
+    private Optional<InspectingWorkload> inspecting() {
+        return subject instanceof UserSubject user && user.workload() instanceof InspectingWorkload workload
+                ? Optional.of(workload)
+                : Optional.empty();
+    }
+
+    private void deliver(List<String> warnings) {
+        List<String> fresh = warnings.stream().filter(delivered::add).toList();
+        if (!fresh.isEmpty() && inspecting().orElseThrow().isStrict()) {
+            throw new AssertionError("the simulation is strict, and has warnings:\n" + String.join("\n", fresh));
+        }
+        fresh.forEach(settings.warnings());
     }
 
     private String combine(Map<Long, String> hashes) {
@@ -169,7 +194,7 @@ public final class SimulationRunner {
         Settings strict = settings.withWarnings(reason -> {
             throw new InvalidTestException("the saved failure cannot be replayed: " + reason, null);
         });
-        return new ScratchChecks(user, machines(), scenario.expect() == null ? settings : strict)
+        return new ScratchChecks(user, machines(), scenario.expect() == null ? settings : strict, this::deliver)
                 .run(scenario.seed(), origin, scenario.expect() != null)
                 .map(found -> withoutRun(
                         scenario.expecting(found.signature()),

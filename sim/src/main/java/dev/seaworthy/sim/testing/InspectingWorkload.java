@@ -1,0 +1,33 @@
+package dev.seaworthy.sim.testing;
+
+import dev.seaworthy.sim.scratch.ScratchMachine;
+import java.util.List;
+
+/**
+ * A workload with checks of its own, whose warnings join those of the simulation. Internal: public only for typed
+ * services. Thread safe.
+ */
+public interface InspectingWorkload extends Workload {
+    /**
+     * An input that a scratch instance has answered.
+     *
+     * @param call null if the input only fires timers
+     */
+    record Sampled(ScratchMachine.Input input, Call call) {}
+
+    /** What is known without a run. */
+    List<String> warningsBeforeSeeds();
+
+    /** What the runs have found. Called only if they are clean. */
+    List<String> warningsAfterSeeds();
+
+    /**
+     * Examines the sample of the checks on scratch instances.
+     *
+     * @param progress must be called between steps
+     */
+    List<String> warningsFrom(List<Sampled> sample, Runnable progress) throws Exception;
+
+    /** Whether these warnings are thrown as an {@link AssertionError} instead. */
+    boolean isStrict();
+}
