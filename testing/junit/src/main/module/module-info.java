@@ -2,6 +2,7 @@
 open module dev.seaworthy.junit {
     requires transitive dev.seaworthy.sim;
     requires transitive org.junit.jupiter.api;
+    requires jdk.management;
     requires static dev.seaworthy.typed;
     requires static net.jqwik.api;
 

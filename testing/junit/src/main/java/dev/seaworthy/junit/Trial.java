@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -46,6 +48,9 @@ public final class Trial {
 
         /** By the number of the simulation within the test. */
         private final Map<Integer, List<String>> untestedMethods = new TreeMap<>();
+
+        /** Every range of seeds finds the same mistakes in the code of a service. */
+        private final Set<String> warnings = new TreeSet<>();
 
         private boolean failed;
 
@@ -110,7 +115,11 @@ public final class Trial {
         action.accept(simulation);
     }
 
-    /** The same for a typed service. After the last seed, it warns of the methods that have never succeeded. */
+    /**
+     * The same for a typed service. After the last seed, it warns of the methods that have never succeeded.
+     *
+     * @throws AssertionError if the simulation is {@linkplain ServiceSimulation#strict strict} and has a warning
+     */
     public void run(ServiceSimulation<?> simulation) {
         run(simulation.inOneGroup());
         if (sequence != null && saved == null) {
@@ -135,7 +144,7 @@ public final class Trial {
         if (sequence.failed) {
             throw new TestAbortedException("an earlier trial of this test failed; fix that failure first");
         }
-        SimulationRunner runner = runnerOf(simulation.seeds(fromSeed, toSeed));
+        SimulationRunner runner = runnerOf(simulation.seeds(fromSeed, toSeed)).warningOnce(sequence.warnings);
         SimulationResult result = toSeed == sequence.lastSeed ? runner.run() : runner.runSeeds();
         if (result.isClean()) {
             if (sequence.callbacksNeverRun == null) {

@@ -1,15 +1,18 @@
 package dev.seaworthy.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
+import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
+import dev.seaworthy.typed.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +91,25 @@ class SimulationTestTest {
             trial.run(Simulation.of(() -> new Adder(false))
                     .workload(turn -> Adder.add(1))
                     .withoutScratchChecks());
+        }
+    }
+
+    /** Has a mistake in its code, and one for the argument 0. */
+    static class Typed {
+        static final List<String> WARNINGS = new ArrayList<>();
+
+        interface Shares {
+            default long divide(int parts) {
+                return 100 / parts + Math.min(0, Runtime.getRuntime().availableProcessors());
+            }
+        }
+
+        @SimulationTest(seeds = 2, chunk = 1)
+        void shares(Trial trial) {
+            trial.run(ServiceSimulation.of(Service.of(Shares.class, tx -> new Shares() {}))
+                    .calls((shares, turn) -> shares.divide(2))
+                    .inOneGroup()
+                    .onWarning(WARNINGS::add));
         }
     }
 
@@ -216,6 +238,15 @@ class SimulationTestTest {
         assertEquals("FAILED seeds 70 to 70", reported.get(0));
         assertNotEquals(reported.get(1), reported.get(2));
         assertEquals("seaworthy.from is 'new', expected a whole number or 'random'", messages.get(3));
+    }
+
+    @Test
+    @Tag("slow")
+    void warningsAboutAServiceAreGivenOnceForAllChunks() {
+        Typed.WARNINGS.clear();
+        execute(Typed.class);
+        assertEquals(List.of("SUCCESSFUL seeds 1 to 1", "SUCCESSFUL seeds 2 to 2"), reported);
+        assertLinesMatch(List.of(".*calls Runtime.availableProcessors.*", ".*divide\\(0\\) threw.*"), Typed.WARNINGS);
     }
 
     @Test

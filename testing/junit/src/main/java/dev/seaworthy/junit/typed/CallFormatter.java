@@ -43,7 +43,7 @@ final class CallFormatter {
     }
 
     /** The text is the same in every run, which that of arrays and hash tables is not. */
-    private static String value(Object value) {
+    static String value(Object value) {
         if (value instanceof String text) {
             return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
         } else if (value instanceof byte[] bytes) {

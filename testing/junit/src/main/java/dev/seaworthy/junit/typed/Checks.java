@@ -10,7 +10,8 @@ import java.util.function.Predicate;
  *
  * @param specification null if there is none
  * @param readsCode whether the {@link CodeCheck} runs
+ * @param isStrict whether warnings fail the simulation
  */
-record Checks(List<Invariant> invariants, Function<Transaction, ?> specification, boolean readsCode) {
+record Checks(List<Invariant> invariants, Function<Transaction, ?> specification, boolean readsCode, boolean isStrict) {
     record Invariant(String name, Predicate<Transaction> holds) {}
 }

@@ -1,124 +1,211 @@
 package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.junit.typed.CompiledMethod.Call;
+import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.Topic;
+import dev.seaworthy.typed.codec.Reflection;
 import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.ServiceMethod;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.HashMap;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Looks for calls that give each replica its own value. Runs would miss many: all simulated replicas share one process,
- * and agree on whether a deadline is before {@code Instant.now()}.
+ * Looks for {@linkplain Hazard calls} that give each replica its own value, or have side effects. Runs would miss many:
+ * all simulated replicas share one process, and agree on whether a deadline is before {@code Instant.now()}.
  *
- * <p>It starts at the commands, callbacks and initializers of the rules, and follows calls within their folder or jar.
- * For objects other than the rules, it takes the declared type as the actual one. For a single use.
+ * <p>It starts at the commands, callbacks and initializers of the rules, and at what the codecs call for their data. It
+ * follows calls within the {@link OwnCode}, and reads of static fields to their initializers. An {@link Hazard#INPUT}
+ * that a command certainly reaches is an error, and any other finding is a warning. For a single use.
  */
 final class CodeCheck {
-    private static final Pattern FORBIDDEN = Pattern.compile("java\\.(?:\\w+\\.)+("
-            + "\\w+\\.now(?!\\(Ljava/time/Clock)|Clock\\.system\\w*"
-            + "|System\\.(?:currentTimeMillis|getenv|getProperty)"
-            + "|Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean"
-            + "|Math\\.random|UUID\\.randomUUID|ThreadLocalRandom\\.current"
-            + "|(?:\\w*Random|Date)\\.<init>(?=\\(\\))|ZoneId\\.systemDefault)\\(");
+    private static final Set<String> VALUE_PACKAGES = Set.of("java.lang", "java.math", "java.time", "java.util");
+
+    /** Collections and codecs call these. */
+    private static final Set<String> IMPLICIT_METHODS = Set.of("equals", "hashCode", "getMessage");
+
+    record Warning(Hazard hazard, String message) {}
+
+    /** How code is reached. It is not certain if the origin may never run the code, or may not use its result. */
+    private record Route(String origin, boolean isCertain) {
+        Route certainIf(boolean condition) {
+            return new Route(origin, isCertain && condition);
+        }
+    }
 
     private final Class<?> rules;
-    private final Map<Class<?>, List<CompiledMethod>> classes = new HashMap<>();
-    private final Set<CompiledMethod> visited = new HashSet<>();
+    private final OwnCode code;
+
+    /** Whether each was reached by a certain route. */
+    private final Map<CompiledMethod, Boolean> visited = new LinkedHashMap<>();
+
+    private final Set<Class<?>> instantiated = new LinkedHashSet<>();
+    private final Map<Call, Route> virtualCalls = new LinkedHashMap<>();
+    private final Map<String, Warning> warnings = new LinkedHashMap<>();
 
     private CodeCheck(Class<?> rules) {
         this.rules = rules;
+        code = new OwnCode(rules);
     }
 
-    /** @throws IllegalStateException with the first such call */
-    static void requireDeterministic(Definition definition) {
+    /** @throws IllegalStateException with the first error */
+    static List<Warning> run(Definition definition) {
         CodeCheck check = new CodeCheck(definition.rulesClass());
+        Map<String, ServiceMethod> declared = definition.contract().methods();
+        declared.values().stream()
+                .filter(it -> it.kind() != ServiceMethod.Kind.QUERY)
+                .forEach(it -> check.visitSignature(it.method()));
+        check.visitRules(declared);
+        check.visitImplementations();
+        return List.copyOf(check.warnings.values());
+    }
+
+    private void visitSignature(Method method) {
+        Route route = new Route(method.getDeclaringClass().getSimpleName() + "." + method.getName(), true);
+        visitData(route, true, method.getGenericParameterTypes());
+        visitData(route, false, method.getGenericReturnType());
+        visitData(route, false, method.getGenericExceptionTypes());
+    }
+
+    private void visitRules(Map<String, ServiceMethod> declared) {
         Set<String> signatures = new HashSet<>();
-        for (CompiledMethod method : check.methodsOf(check.rules).toList()) {
-            ServiceMethod declared = definition.contract().methods().get(method.name());
-            boolean isRoot = declared == null ? check.isCallback(method) : declared.kind() != ServiceMethod.Kind.QUERY;
+        for (CompiledMethod method : code.methodsOf(rules).toList()) {
+            ServiceMethod known = declared.get(method.name());
+            boolean isRoot = known == null ? code.isCallback(method) : known.kind() != ServiceMethod.Kind.QUERY;
             if (method.name().startsWith("<") || (isRoot && signatures.add(method.name() + method.descriptor()))) {
-                check.visit(method, method.describe());
+                visit(method, new Route(method.describe(), true));
             }
         }
     }
 
-    private void visit(CompiledMethod method, String origin) {
-        for (Call call : visited.add(method) ? method.calls() : List.<Call>of()) {
-            Matcher forbidden = FORBIDDEN.matcher(call.className() + "." + call.name() + call.descriptor());
-            if (forbidden.lookingAt()) {
-                throw new IllegalStateException(method.describe() + " calls "
-                        + forbidden.group(1).replaceFirst("(.*)\\.<init>", "new $1")
-                        + (origin.equals(method.describe()) ? "" : " during " + origin)
-                        + ", so replicas can differ: use the time and the random values of the"
-                        + " transaction, and keep settings in a table."
-                        + " If no command depends on it, use withoutCodeCheck()");
+    /** A call through a supertype may reach every class that is instantiated, and those can instantiate more. */
+    private void visitImplementations() {
+        for (int before = -1; before < visited.size(); ) {
+            before = visited.size();
+            new LinkedHashMap<>(virtualCalls)
+                    .forEach((call, route) -> List.copyOf(instantiated).stream()
+                            .filter(code.classOf(call).orElseThrow()::isAssignableFrom)
+                            .flatMap(type -> code.resolve(call, type).stream())
+                            .forEach(it -> visit(it, route.certainIf(false))));
+        }
+    }
+
+    /** @param isDecoded whether replicas construct such values from bytes, as opposed to only encoding them */
+    private void visitData(Route route, boolean isDecoded, Type... roots) {
+        Set<Class<?>> types = DataTypes.within(roots);
+        code.include(types);
+        instantiated.addAll(types);
+        for (Class<?> type : types) {
+            for (CompiledMethod method : code.methodsOf(type).toList()) {
+                if (type.isRecord() && isAccessor(method, type)) {
+                    visit(method, route);
+                } else if (type.isRecord() && isCanonicalConstructor(method, type)) {
+                    visit(method, route.certainIf(isDecoded));
+                } else if (IMPLICIT_METHODS.contains(method.name()) || code.isCallback(method)) {
+                    visit(method, route.certainIf(false));
+                }
             }
-            targetsOf(call).forEach(target -> visit(target, origin));
+            Stream.of(type.getDeclaredFields())
+                    .filter(Field::isEnumConstant)
+                    .forEach(it -> visitField(it, route.certainIf(isDecoded)));
         }
     }
 
-    private List<CompiledMethod> targetsOf(Call call) {
-        try {
-            Class<?> type = Class.forName(call.className(), false, rules.getClassLoader());
-            return isOwn(type) ? targetsOf(call, type).toList() : List.of();
-        } catch (ClassNotFoundException | LinkageError arrayOrOptionalDependency) {
-            return List.of();
+    private static boolean isAccessor(CompiledMethod method, Class<?> record) {
+        return method.descriptor().startsWith("()")
+                && Stream.of(record.getRecordComponents())
+                        .anyMatch(it -> it.getName().equals(method.name()));
+    }
+
+    private static boolean isCanonicalConstructor(CompiledMethod method, Class<?> record) {
+        Class<?>[] components = Stream.of(record.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        return method.name().equals("<init>")
+                && method.descriptor()
+                        .equals(MethodType.methodType(void.class, components).descriptorString());
+    }
+
+    private void visit(CompiledMethod method, Route route) {
+        Boolean wasCertain = visited.get(method);
+        if (wasCertain != null && (wasCertain || !route.isCertain())) {
+            return;
+        }
+        visited.put(method, route.isCertain());
+        for (Call call : method.calls()) {
+            Hazard.of(call, method).ifPresent(it -> report(it, method, call, route));
+            if (call.kind() == Call.Kind.READ) {
+                code.fieldOf(call).ifPresent(it -> visitField(it, route));
+            } else if (call.kind() != Call.Kind.WRITE) {
+                code.classOf(call).ifPresent(it -> follow(call, it, route));
+            }
         }
     }
 
-    private Stream<CompiledMethod> targetsOf(Call call, Class<?> type) {
-        Optional<CompiledMethod> declared = resolve(call, type);
-        if (call.name().equals("<init>") && !type.isAssignableFrom(rules)) {
-            return Stream.concat(declared.stream(), declaredBy(type).filter(this::isCallback));
+    private void report(Hazard hazard, CompiledMethod method, Call call, Route route) {
+        String finding = method.describe() + " calls " + call.describe();
+        boolean isAtOrigin = route.origin().equals(method.describe())
+                || (route.origin().endsWith("<clinit>") && method.name().equals("<clinit>"));
+        String message = finding + (isAtOrigin ? "" : " during " + route.origin()) + hazard.advice();
+        if (hazard == Hazard.INPUT && route.isCertain()) {
+            throw new IllegalStateException(message);
         }
-        boolean isPrivate = declared.filter(CompiledMethod::isPrivate).isPresent();
-        return (call.isVirtual() && !isPrivate && type.isAssignableFrom(rules) ? resolve(call, rules) : declared)
-                .stream();
+        warnings.putIfAbsent(finding, new Warning(hazard, message));
     }
 
-    /** Whether a method is presumably called through a supertype, where the call cannot be followed. */
-    private boolean isCallback(CompiledMethod method) {
-        return (method.owner().isAnonymousClass() && method.owner() != rules)
-                || Stream.of(method.owner().getInterfaces())
-                        .flatMap(it -> Stream.of(it.getMethods()))
-                        .anyMatch(it ->
-                                !isOwn(it.getDeclaringClass()) && it.getName().equals(method.name()));
+    private void follow(Call call, Class<?> type, Route route) {
+        Optional<CompiledMethod> declared = code.resolve(call, type);
+        boolean isOfRules = type.isAssignableFrom(rules);
+        boolean isVirtual = call.kind() == Call.Kind.VIRTUAL
+                && declared.filter(CompiledMethod::isPrivate).isEmpty();
+        (isVirtual && isOfRules ? code.resolve(call, rules) : declared).ifPresent(it -> visit(it, route));
+        if (isOfRules) {
+            return;
+        } else if (isVirtual) {
+            virtualCalls.putIfAbsent(call, route);
+        } else if (call.name().equals("<init>")) {
+            instantiated.add(type);
+            code.declaredBy(type).filter(code::isCallback).forEach(it -> visit(it, route));
+        }
+        initializersOf(type).filter(it -> it.assignedField() == null).forEach(it -> visit(it, route.certainIf(false)));
     }
 
-    private Optional<CompiledMethod> resolve(Call call, Class<?> type) {
-        return methodsOf(type)
-                .filter(it -> it.name().equals(call.name()) && it.descriptor().equals(call.descriptor()))
-                .findFirst();
+    private void visitField(Field field, Route route) {
+        Class<?> type = field.getType();
+        if (Declaration.class.isAssignableFrom(type) && field.trySetAccessible()) {
+            Object declaration = Reflection.call(() -> field.get(null));
+            if (declaration instanceof Table<?, ?> table) {
+                visitData(route, true, table.keyType(), table.valueType());
+            } else if (declaration instanceof Topic<?> topic) {
+                visitData(route, false, topic.eventType());
+            }
+        }
+        if (type == System.Logger.class || type.getName().matches(".*\\.Log(ger)?")) {
+            return;
+        }
+        // Another object, such as one for metrics, may keep what its constructor has read to itself.
+        boolean isValue = type.isEnum() || type.isRecord() || VALUE_PACKAGES.contains(type.getPackageName());
+        for (CompiledMethod part : initializersOf(field.getDeclaringClass()).toList()) {
+            if (field.getName().equals(part.assignedField())) {
+                visit(part, route.certainIf(isValue));
+            } else if (part.assignedField() == null || (!type.isPrimitive() && part.reads(field))) {
+                visit(part, route.certainIf(false));
+            }
+        }
     }
 
-    /** Declared and inherited ones; a method precedes those that it overrides. */
-    private Stream<CompiledMethod> methodsOf(Class<?> type) {
-        return Stream.concat(
-                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                        .flatMap(this::declaredBy),
-                Stream.of(type.getMethods()).filter(Method::isDefault).flatMap(this::compiledOf));
-    }
-
-    private Stream<CompiledMethod> compiledOf(Method method) {
-        return declaredBy(method.getDeclaringClass()).filter(it -> it.name().equals(method.getName()));
-    }
-
-    private Stream<CompiledMethod> declaredBy(Class<?> type) {
-        return isOwn(type) ? classes.computeIfAbsent(type, CompiledMethod::allOf).stream() : Stream.empty();
-    }
-
-    private boolean isOwn(Class<?> type) {
-        return Objects.equals(
-                type.getProtectionDomain().getCodeSource(),
-                rules.getProtectionDomain().getCodeSource());
+    private Stream<CompiledMethod> initializersOf(Class<?> type) {
+        return code.declaredBy(type).filter(it -> it.name().equals("<clinit>"));
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.junit.typed;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Field;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,8 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
 /**
- * A method and the calls in its code, as {@code javap} prints them. A lambda or method reference counts as a call.
+ * A method and the calls in its code, as {@code javap} prints them. A lambda or method reference counts as a call. A
+ * static initializer is divided into parts, each of which ends with an assignment to a static field.
  *
  * @param name {@code <init>} for a constructor, and {@code <clinit>} for a static initializer
  * @param descriptor the JVM's notation of the parameter and return types
@@ -24,14 +26,45 @@ record CompiledMethod(Class<?> owner, String name, String descriptor, boolean is
             Pattern.compile("  (?:static \\{\\}|(?:.* )?(\\S+)\\().*\\R +descriptor: (\\S+)");
     private static final Pattern BOOTSTRAP = Pattern.compile("  (\\d+): #");
     private static final Pattern DYNAMIC = Pattern.compile("// InvokeDynamic #(\\d+):");
-    private static final Pattern CALL =
-            Pattern.compile("(?:(invoke\\w+) .*// \\w*Method|(REF_\\w+)) (?:(\\S+)\\.)?\"?([^\\s.\"]+)\"?:(\\(\\S+)");
+    private static final Pattern WRITE = Pattern.compile("(?m)^ +\\d+: putstatic .*$");
+    private static final Pattern CALL = Pattern.compile("(?:(invoke\\w+|getstatic|putstatic) .*// (?:\\w*Method|Field)"
+            + "|(REF_(?:invoke|new)\\w+)) (?:(\\S+)\\.)?\"?([^\\s.\"]+)\"?:(\\S+)");
 
-    /** @param isVirtual whether a subclass can override the target */
-    record Call(String className, String name, String descriptor, boolean isVirtual) {}
+    /** Running javap takes longer than all other steps, and a test checks its rules for each range of seeds. */
+    private static final ClassValue<List<CompiledMethod>> KNOWN = new ClassValue<>() {
+        @Override
+        protected List<CompiledMethod> computeValue(Class<?> type) {
+            return parse(type);
+        }
+    };
+
+    /** A call of a method, or an access to a static field. */
+    record Call(String className, String name, String descriptor, Kind kind) {
+        enum Kind {
+            DIRECT,
+            /** A subclass can override the target. */
+            VIRTUAL,
+            READ,
+            WRITE
+        }
+
+        boolean matches(Pattern start) {
+            return start.matcher(className + "." + name + descriptor).lookingAt();
+        }
+
+        /** As in the source, such as {@code Instant.now}. */
+        String describe() {
+            String type = className.substring(className.lastIndexOf('.') + 1).replace('$', '.');
+            return name.equals("<init>") ? "new " + type : type + "." + name;
+        }
+    }
 
     /** Logs a warning, and returns none, if the class cannot be read. */
     static List<CompiledMethod> allOf(Class<?> type) {
+        return KNOWN.get(type);
+    }
+
+    private static List<CompiledMethod> parse(Class<?> type) {
         List<String> sections = List.of(SECTION.split(disassemble(type)));
         Map<String, String> bootstraps = new HashMap<>();
         for (String section : sections) {
@@ -44,29 +77,58 @@ record CompiledMethod(Class<?> owner, String name, String descriptor, boolean is
         for (String section : sections) {
             Matcher header = HEADER.matcher(section);
             if (header.lookingAt()) {
-                StringBuilder code = new StringBuilder(section);
-                DYNAMIC.matcher(section)
-                        .results()
-                        .forEach(it -> code.append('\n').append(bootstraps.get(it.group(1))));
                 String name = type.getName().equals(header.group(1))
                         ? "<init>"
                         : Objects.requireNonNullElse(header.group(1), "<clinit>");
                 boolean isPrivate = section.startsWith("  private ");
-                methods.add(new CompiledMethod(type, name, header.group(2), isPrivate, calls(type, code)));
+                for (String part : name.equals("<clinit>") ? splitAfterWrites(section) : List.of(section)) {
+                    methods.add(
+                            new CompiledMethod(type, name, header.group(2), isPrivate, calls(type, part, bootstraps)));
+                }
             }
         }
-        return methods;
+        return List.copyOf(methods);
     }
 
-    private static List<Call> calls(Class<?> type, CharSequence code) {
+    private static List<String> splitAfterWrites(String code) {
+        return List.of(WRITE.matcher(code).replaceAll("$0\0").split("\0", -1));
+    }
+
+    private static List<Call> calls(Class<?> type, String instructions, Map<String, String> bootstraps) {
+        StringBuilder code = new StringBuilder(instructions);
+        DYNAMIC.matcher(instructions).results().forEach(it -> code.append('\n').append(bootstraps.get(it.group(1))));
         return CALL.matcher(code)
                 .results()
                 .map(it -> new Call(
                         it.group(3) == null ? type.getName() : it.group(3).replace('/', '.'),
                         it.group(4),
                         it.group(5),
-                        Objects.requireNonNullElse(it.group(1), it.group(2)).matches("(?i).*(virtual|interface)")))
+                        kindOf(Objects.requireNonNullElse(it.group(1), it.group(2)))))
                 .toList();
+    }
+
+    private static Call.Kind kindOf(String instruction) {
+        return switch (instruction) {
+            case "getstatic" -> Call.Kind.READ;
+            case "putstatic" -> Call.Kind.WRITE;
+            default -> instruction.matches("(?i).*(virtual|interface)") ? Call.Kind.VIRTUAL : Call.Kind.DIRECT;
+        };
+    }
+
+    /** The field whose value this part of a static initializer computes; null for the code after the last one. */
+    String assignedField() {
+        return calls.stream()
+                .filter(it -> it.kind() == Call.Kind.WRITE)
+                .map(Call::name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    boolean reads(Field field) {
+        return calls.stream()
+                .anyMatch(it -> it.kind() == Call.Kind.READ
+                        && it.name().equals(field.getName())
+                        && it.className().equals(field.getDeclaringClass().getName()));
     }
 
     private static String disassemble(Class<?> type) {

@@ -35,20 +35,31 @@ record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scri
     private static final class Step implements Function<byte[], Object> {
         private final Turn start;
         private final List<Step> earlier;
-        private final ServiceMethod method;
+        private final Invocation invocation;
         private byte[] answer;
 
-        Step(Turn start, List<Step> earlier, ServiceMethod method) {
+        Step(Turn start, List<Step> earlier, Invocation invocation) {
             this.start = start;
             this.earlier = earlier;
-            this.method = method;
+            this.invocation = invocation;
         }
 
         @Override
         public Object apply(byte[] bytes) {
             answer = bytes;
-            return CallFormatter.format(Reply.decode(method, bytes));
+            return CallFormatter.format(Reply.decode(invocation.method(), bytes));
         }
+    }
+
+    /** Null for a call that no script has made, such as a closing one. */
+    static Invocation invocationOf(Call call) {
+        return call.answer() instanceof Step step ? step.invocation : null;
+    }
+
+    /** Whether an answered call of a script has returned normally. */
+    static boolean hasSucceeded(Call call) {
+        Step step = (Step) call.answer();
+        return Reply.decode(step.invocation.method(), step.answer).failure() == null;
     }
 
     @Override
@@ -119,7 +130,7 @@ record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scri
                     null,
                     null,
                     request.bytes(),
-                    new Step(turn, answered, call.method()),
+                    new Step(turn, answered, call),
                     request.version());
         }
     }

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * <p>That finds rules which throw, are not deterministic, or misuse their transaction. Whether they do what you mean is
  * checked by {@linkplain #invariant invariants} and a {@linkplain #specification(Supplier) specification}.
  *
+ * <p>After clean seeds, some of the calls are repeated with extreme arguments. An undeclared exception for those, or a
+ * call of files, sockets or processes in a command, is a warning unless the simulation is {@linkplain #strict strict}.
+ *
  * <p>Every configuration method returns a new simulation. Seeds run on all processors, so the given functions must
  * share no mutable state.
  *
@@ -56,6 +59,9 @@ public final class ServiceSimulation<S> {
 
     private final Set<String> succeeded = ConcurrentHashMap.newKeySet();
 
+    /** Takes warnings during the runs. They are delivered after clean seeds, and fail a strict simulation. */
+    final Findings findings = new Findings();
+
     private ServiceSimulation(Service<S> service, List<Script<S>> scripts, Checks checks, Service<?> previous) {
         this.service = service;
         this.scripts = scripts;
@@ -65,7 +71,7 @@ public final class ServiceSimulation<S> {
 
     /** Simulates a service, with its tables in memory. */
     public static <S> ServiceSimulation<S> of(Service<S> service) {
-        return new ServiceSimulation<>(service, List.of(), new Checks(List.of(), null, true), null);
+        return new ServiceSimulation<>(service, List.of(), new Checks(List.of(), null, true, false), null);
     }
 
     /** Adds a script. Clients choose among all with equal probability. */
@@ -84,7 +90,7 @@ public final class ServiceSimulation<S> {
         List<Checks.Invariant> all = Stream.concat(
                         checks.invariants().stream(), Stream.of(new Checks.Invariant(name, holds)))
                 .toList();
-        return with(new Checks(all, checks.specification(), checks.readsCode()));
+        return with(new Checks(all, checks.specification(), checks.readsCode(), checks.isStrict()));
     }
 
     /**
@@ -102,7 +108,7 @@ public final class ServiceSimulation<S> {
      * cancels or publishes there.
      */
     public ServiceSimulation<S> specification(Function<Transaction, ? extends S> instances) {
-        return with(new Checks(checks.invariants(), instances, checks.readsCode()));
+        return with(new Checks(checks.invariants(), instances, checks.readsCode(), checks.isStrict()));
     }
 
     /**
@@ -113,9 +119,18 @@ public final class ServiceSimulation<S> {
         return new ServiceSimulation<>(service, scripts, checks, Objects.requireNonNull(earlier, "earlier"));
     }
 
-    /** Allows the rules to use the JDK's clocks, random numbers and settings, for example for logging. */
+    /** Allows the rules to call clocks, random numbers, settings, files and the network, for example for logging. */
     public ServiceSimulation<S> withoutCodeCheck() {
-        return with(new Checks(checks.invariants(), checks.specification(), false));
+        return with(new Checks(checks.invariants(), checks.specification(), false, checks.isStrict()));
+    }
+
+    /**
+     * Turns the warnings about the rules into failures. For those of the code check, {@link #inOneGroup} and
+     * {@link #inManyGroups} throw. For the others, such as an undeclared exception for an extreme argument, running the
+     * seeds throws an {@link AssertionError} that lists them. Later releases may add warnings.
+     */
+    public ServiceSimulation<S> strict() {
+        return with(new Checks(checks.invariants(), checks.specification(), checks.readsCode(), true));
     }
 
     private ServiceSimulation<S> with(Checks other) {
@@ -126,7 +141,7 @@ public final class ServiceSimulation<S> {
      * The simulation in one group, for further settings or for use without {@code Trial}.
      *
      * @throws IllegalStateException if there is no script, or the rules call a clock, random numbers or settings of the
-     *     JDK outside their queries
+     *     JDK outside their queries; in a {@linkplain #strict strict} simulation, for any finding of the code check
      */
     public Simulation inOneGroup() {
         Simulation simulation = Simulation.of(this::newMachine)
@@ -153,10 +168,15 @@ public final class ServiceSimulation<S> {
     Workload checkedWorkload() {
         if (scripts.isEmpty()) {
             throw new IllegalStateException("the simulation has nothing to try: add a script with calls(...)");
-        } else if (checks.readsCode()) {
-            CodeCheck.requireDeterministic(definitionOf(service));
         }
-        return new ScriptedWorkload<>(service.type(), scripts);
+        Definition definition = definitionOf(service);
+        List<CodeCheck.Warning> code = checks.readsCode() ? CodeCheck.run(definition) : List.of();
+        ServiceWorkload workload = new ServiceWorkload(
+                new ScriptedWorkload<>(service.type(), scripts), definition, code, findings, checks.isStrict());
+        if (checks.isStrict() && !code.isEmpty()) {
+            throw new IllegalStateException(String.join("\n", workload.warningsBeforeSeeds()));
+        }
+        return workload;
     }
 
     private CheckedMachine newMachine() {

@@ -1,0 +1,36 @@
+package dev.seaworthy.junit.typed;
+
+import dev.seaworthy.sim.testing.Call;
+import dev.seaworthy.sim.testing.InspectingWorkload;
+import dev.seaworthy.sim.testing.Turn;
+import dev.seaworthy.sim.testing.Workload;
+import dev.seaworthy.typed.runtime.Definition;
+import java.util.List;
+
+/** The scripts of a service, with the checks that surround their runs. Thread safe. */
+record ServiceWorkload(
+        Workload scripts, Definition definition, List<CodeCheck.Warning> code, Findings findings, boolean isStrict)
+        implements InspectingWorkload {
+    @Override
+    public Call next(Turn turn) {
+        return scripts.next(turn);
+    }
+
+    @Override
+    public List<String> warningsBeforeSeeds() {
+        return code.stream().map(CodeCheck.Warning::message).toList();
+    }
+
+    @Override
+    public List<String> warningsAfterSeeds() {
+        return findings.toList();
+    }
+
+    @Override
+    public List<String> warningsFrom(List<Sampled> sample, Runnable progress) throws Exception {
+        // With an empty name, such rules could delete other files than those of the test.
+        return code.stream().anyMatch(it -> it.hazard() == Hazard.SIDE_EFFECT)
+                ? List.of("extreme arguments were not tried, because the rules have side effects")
+                : new ExtremeArguments(definition, progress).tryOn(sample);
+    }
+}
