@@ -2,7 +2,7 @@
 open module dev.seaworthy.junit {
     requires transitive dev.seaworthy.sim;
     requires transitive org.junit.jupiter.api;
-    requires jdk.management;
+    requires java.management;
     requires static dev.seaworthy.typed;
     requires static net.jqwik.api;
 

@@ -99,7 +99,7 @@ class SimulationTestTest {
         static final List<String> WARNINGS = new ArrayList<>();
 
         interface Shares {
-            default long divide(int parts) {
+            default int divide(int parts) {
                 return 100 / parts + Math.min(0, Runtime.getRuntime().availableProcessors());
             }
         }

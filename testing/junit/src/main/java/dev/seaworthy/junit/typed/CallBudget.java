@@ -1,7 +1,7 @@
 package dev.seaworthy.junit.typed;
 
-import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -24,7 +24,7 @@ final class CallBudget {
 
     private static final long END_MILLIS_MAX = 3_000;
 
-    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /** An error, so that it passes the handlers for the exceptions of the rules. */
     private static final class ExceededError extends Error {
@@ -34,7 +34,19 @@ final class CallBudget {
     private record Usage(long nanos, long bytes) {
         @SuppressWarnings("deprecation") // Java 17 has no threadId
         static Usage of(Thread thread) {
-            return new Usage(THREADS.getThreadCpuTime(thread.getId()), THREADS.getThreadAllocatedBytes(thread.getId()));
+            long id = thread.getId();
+            return new Usage(THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(id) : 0, allocatedBytes(id));
+        }
+
+        /** Not every JVM counts them. Without the count, only the other limits apply. */
+        private static long allocatedBytes(long threadId) {
+            try {
+                return (long) Class.forName("com.sun.management.ThreadMXBean")
+                        .getMethod("getThreadAllocatedBytes", long.class)
+                        .invoke(THREADS, threadId);
+            } catch (ReflectiveOperationException | IllegalArgumentException unsupported) {
+                return 0;
+            }
         }
     }
 

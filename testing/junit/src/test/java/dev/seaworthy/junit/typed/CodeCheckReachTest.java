@@ -67,8 +67,9 @@ class CodeCheckReachTest {
         }
     }
 
+    @SuppressWarnings("TimeInStaticInitializer") // no command reads the field
     record Order(Instant placed, List<Order> parts) {
-        static final Instant LOADED = Instant.now();
+        static final long LOADED_MILLIS = System.currentTimeMillis();
 
         Order() {
             this(Instant.now(), List.of());
@@ -214,7 +215,7 @@ class CodeCheckReachTest {
     record Indirect() implements Job {
         @Override
         public long run() {
-            return Settings.SIZES.size() + Metrics.INSTANCE.hashCode();
+            return (long) Settings.SIZES.size() + Metrics.INSTANCE.hashCode();
         }
     }
 
