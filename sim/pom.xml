@@ -41,6 +41,12 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-retry</artifactId>
         </dependency>
+        <!-- Only for the project's own seeds, not for the simulations of users. -->
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+            <optional>true</optional>
+        </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>

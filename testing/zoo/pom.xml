@@ -31,6 +31,12 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-sim</artifactId>
         </dependency>
+        <!-- The simulator runs it, and patches change it. -->
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>

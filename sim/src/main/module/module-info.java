@@ -8,6 +8,7 @@ open module dev.seaworthy.sim {
     requires transitive dev.seaworthy.storage;
     requires com.fasterxml.jackson.databind;
     requires java.management;
+    requires static dev.seaworthy.typed;
 
     exports dev.seaworthy.sim;
     exports dev.seaworthy.sim.application;
@@ -41,6 +42,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.shrink;
     exports dev.seaworthy.sim.story;
     exports dev.seaworthy.sim.testing;
+    exports dev.seaworthy.sim.typed;
     exports dev.seaworthy.sim.world;
 
     provides dev.seaworthy.sim.campaign.ScenarioRunner with dev.seaworthy.sim.campaign.SimulatedScenarioRunner;

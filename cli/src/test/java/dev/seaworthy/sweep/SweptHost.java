@@ -4,6 +4,8 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.digest.DigestOptions;
+import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostObserver;
@@ -63,8 +65,12 @@ final class SweptHost implements DirectConnection.Host, HostStart.Listener {
         opened = start.run();
         backups = new HostBackups(data, opened.budget());
         Member self = start.identity().member();
-        RunningApplications running =
-                new RunningApplications(Long.MAX_VALUE, Long.MAX_VALUE, group -> new ServerObserver() {}, () -> 0);
+        RunningApplications running = new RunningApplications(
+                Long.MAX_VALUE,
+                Long.MAX_VALUE,
+                group -> new ServerObserver() {},
+                () -> 0,
+                (group, turns) -> EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT));
         databases = new DurableGroups(
                 new DurableGroups.Host(clusterId(), self.nodeId(), data, tasks::add, running, new Meters()),
                 opened.budget(),

@@ -11,6 +11,7 @@ import dev.seaworthy.sim.member.MemberCluster;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.typed.ServiceSubject;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
 import java.util.Optional;
@@ -63,8 +64,13 @@ public final class ScenarioRun {
                         : new HostCluster(world, subject));
     }
 
+    private static Subject subjectOf(Scenario scenario) {
+        return ApplicationScenarios.isOfTypedService(scenario) ? new ServiceSubject(scenario) : new StoreSubject();
+    }
+
     /**
-     * Runs a scenario of the key-value store to its end, or to the first violation.
+     * Runs a scenario of the key-value store, or of the simulator's typed service, to its end, or to the first
+     * violation.
      *
      * @param listener receives the events of the run; null for none, which is faster
      */
@@ -80,7 +86,7 @@ public final class ScenarioRun {
      */
     public static RunResult run(Scenario scenario, RunSink listener, StepSink steps) {
         return new ScenarioRun(
-                        scenario, new StoreSubject(), listener, steps, BackingStoreFactory.ofSeed(scenario.seed()))
+                        scenario, subjectOf(scenario), listener, steps, BackingStoreFactory.ofSeed(scenario.seed()))
                 .run();
     }
 
@@ -93,7 +99,7 @@ public final class ScenarioRun {
      *     reported as a violation instead
      */
     public static RunResult runOn(BackingStoreFactory backingStores, Scenario scenario, RunSink listener) {
-        return new ScenarioRun(scenario, new StoreSubject(), listener, null, backingStores).run();
+        return new ScenarioRun(scenario, subjectOf(scenario), listener, null, backingStores).run();
     }
 
     /**

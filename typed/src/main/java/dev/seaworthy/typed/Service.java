@@ -7,6 +7,7 @@ import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.DiskMachine;
 import dev.seaworthy.typed.runtime.MemoryMachine;
 import dev.seaworthy.typed.store.WriteBufferBudget;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -27,7 +28,10 @@ import java.util.function.Function;
  * records, {@code Optional}, {@code List}, {@code Set} and {@code Map}. None may be null.
  *
  * <p>A {@link RejectedException}, or an exception that the method declares, undoes the call and reaches the caller. Any
- * other exception of a command or timer halts every replica until the code is corrected.
+ * other failure also undoes only its call: the caller gets a {@link CallFailedException}, and a timer is
+ * {@linkplain ParkedTimer parked}. Only the leader runs commands and timers, and the log carries what they have done.
+ * In a cluster that release 0.5.0 has created, that holds from its next {@link Version} on; until then, every replica
+ * runs them, and halts at such a failure.
  *
  * <p>Immutable and thread safe.
  *
@@ -82,5 +86,19 @@ public final class Service<S> {
      */
     public Service<S> withWriteBufferBytes(long bytes) {
         return new Service<>(type, definition, new WriteBufferBudget(bytes));
+    }
+
+    /**
+     * The same service with another limit on the time of a call; by default 8 seconds. A call fails when it has neither
+     * scanned nor written a row for that long, or has run for 15 times that long. Other commands of its group wait
+     * meanwhile.
+     *
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public Service<S> withCallTimeout(Duration timeout) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("the timeout of a call must be positive, not " + timeout);
+        }
+        return new Service<>(type, definition.withCallTimeout(timeout), budget);
     }
 }

@@ -6,7 +6,11 @@ import dev.seaworthy.typed.runtime.Caller;
 import dev.seaworthy.typed.runtime.Contract;
 import dev.seaworthy.typed.runtime.InvocationRecorder;
 import dev.seaworthy.typed.runtime.Request;
+import dev.seaworthy.typed.runtime.TimerAdministration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -101,6 +105,42 @@ public final class ServiceClient<S> {
         }
         return new ServiceClient<>(
                 type, new Caller(caller.contract(), caller.handle(), caller.position(), term, caller.readsNearest()));
+    }
+
+    /**
+     * Lists the timers that have failed, in the order of their ids. Blocks.
+     *
+     * @throws CallFailedException if there is no answer
+     */
+    public List<ParkedTimer> parkedTimers() {
+        List<ParkedTimer> all = new ArrayList<>();
+        List<ParkedTimer> page;
+        do {
+            page = administration()
+                    .$parkedTimers(
+                            all.isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(all.get(all.size() - 1).id()));
+            all.addAll(page);
+        } while (page.size() == TimerAdministration.PAGE_LENGTH);
+        return List.copyOf(all);
+    }
+
+    /**
+     * Lets a parked timer fire again at once, with the code that the leader has now. Blocks until it is scheduled. If
+     * it fails again, it is parked again.
+     *
+     * @return whether a timer with this id was parked
+     * @throws CallFailedException if there is no answer, or the cluster has not switched to outcomes
+     */
+    public boolean retryTimer(String id) {
+        return administration().$retryTimer(id);
+    }
+
+    private TimerAdministration administration() {
+        Contract contract = Contract.of(TimerAdministration.class);
+        return (TimerAdministration)
+                contract.proxy(new Caller(contract, caller.handle(), caller.position(), caller.term(), false)::await);
     }
 
     /** The log index of the newest state that this client and its views have seen; 0 before the first answer. */

@@ -14,7 +14,7 @@ import java.util.UUID;
  * <p>Values are copied in both directions, collections that were read are unmodifiable, and nothing may be null. A key
  * takes at most 8 KiB, a value 16 MiB, and all effects of a call 64 MiB; beyond that, the call is refused. A failed
  * read or write ends the call, even if the rules catch it. Like any undeclared exception, an
- * {@link IllegalArgumentException} that leaves a command halts every replica.
+ * {@link IllegalArgumentException} that leaves the rules fails the call, as {@link Service} describes.
  *
  * <p>Valid only during its call, on its thread. Not for users to implement: later releases may add methods.
  */
@@ -74,7 +74,7 @@ public interface Transaction {
      */
     <S> void schedule(String timerId, Duration delay, Class<S> service, ServiceAction<S> call);
 
-    /** Cancels a timer, and returns whether it was pending. */
+    /** Cancels a timer, and returns whether it was pending. Also removes a {@link ParkedTimer}, which is not. */
     boolean cancel(String timerId);
 
     /** Whether a timer is pending. */
@@ -84,8 +84,8 @@ public interface Transaction {
     <E> void publish(Topic<E> topic, E event);
 
     /**
-     * The {@link Version} that all replicas support; in a query, that of the last command. Changed behavior must depend
-     * on it.
+     * The {@link Version} that all replicas support; in a query, that of the last command. Behavior must depend on it
+     * only if older code would break what the new code relies on, such as a new index.
      */
     int version();
 }

@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * States the version of a service on its interface; 1 without it. Raise it for every change of what commands do or
- * store. The {@linkplain Transaction#version cluster's version} follows once all replicas run the new code.
+ * States the version of a service on its interface; 1 without it. Raise it for every change of the schema: a new
+ * method, component, table or topic. The {@linkplain Transaction#version cluster's version} follows once all replicas
+ * run the new code.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

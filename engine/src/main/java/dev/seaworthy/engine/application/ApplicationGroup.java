@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
@@ -15,7 +16,11 @@ import java.util.function.LongSupplier;
  * @param onClose called when the replica will not run again; must not block
  */
 public record ApplicationGroup(
-        HostedApplication application, List<ReplicaExtension> ofServer, LongSupplier epochMillis, Runnable onClose)
+        HostedApplication application,
+        List<ReplicaExtension> ofServer,
+        LongSupplier epochMillis,
+        EvaluationPorts evaluation,
+        Runnable onClose)
         implements GroupApplication {
     @Override
     public StateMachine stateMachine() {
@@ -24,8 +29,8 @@ public record ApplicationGroup(
 
     @Override
     public List<ReplicaExtension> extensions() {
-        List<ReplicaExtension> all =
-                new ArrayList<>(ApplicationRuntime.extensions(application, CommandPrefix.NONE, epochMillis));
+        List<ReplicaExtension> all = new ArrayList<>(
+                ApplicationRuntime.extensions(application, CommandPrefix.NONE, epochMillis, evaluation));
         all.addAll(ofServer);
         return all;
     }

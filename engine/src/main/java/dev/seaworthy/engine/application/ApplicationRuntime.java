@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +12,16 @@ public final class ApplicationRuntime {
 
     /** Returns new extensions for one replica, which has to announce {@link HostedApplication#capabilities}. */
     public static List<ReplicaExtension> extensions(
-            HostedApplication application, CommandPrefix prefix, LongSupplier epochMillis) {
-        List<ReplicaExtension> all = new ArrayList<>(application.extensions());
+            HostedApplication application, CommandPrefix prefix, LongSupplier epochMillis, EvaluationPorts ports) {
+        List<ReplicaExtension> all = new ArrayList<>(application.extensions(prefix, ports));
+        VersionNegotiator versions = new VersionNegotiator(application, prefix);
+        CommandStamper stamper = new CommandStamper(application, prefix, epochMillis);
         all.add(new TimerScheduler(application, prefix));
-        all.add(new VersionNegotiator(application, prefix));
-        all.add(new CommandStamper(application, prefix, epochMillis));
+        all.add(versions);
+        all.add(stamper);
+        if (application.evaluator() != null) {
+            all.add(new EvaluatingProposer(application, prefix, ports, versions, stamper));
+        }
         return all;
     }
 }

@@ -3,7 +3,11 @@ package dev.seaworthy.engine.application;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.IncrementalWork;
+import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -14,6 +18,7 @@ import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.RetainedAnswers;
+import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionLoader;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotOutput;
@@ -23,20 +28,27 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Applies {@link ApplicationCommand}s to a user's state machine, and keeps its sessions, timers, events and version.
  *
  * <p>While the {@link ApplicationView} is the initial one, a snapshot is that of a {@link SessionedStateMachine}, as in
- * release 0.2.0. Otherwise the byte 3 and the view precede it. Not thread safe.
+ * release 0.2.0. Otherwise the byte 3, or 4 after the switch to outcomes, and the view precede it.
+ *
+ * <p>The result of a void entry is empty, which that of a client's command never is otherwise. Not thread safe.
  */
 public final class ApplicationStateMachine implements HostedApplication, IncrementalWork, Digested {
     /** The first byte of the snapshots of a durable application, which this class cannot restore. */
     public static final byte DURABLE_FORMAT = 'D';
 
     private static final byte FORMAT_WITH_VIEW = 3;
+    private static final byte FORMAT_WITH_OUTCOMES = 4;
     private static final byte[] NOTHING = {};
+
+    /** The result of a part, or of a timer's outcome, that is not void. */
+    private static final byte[] APPLIED = {1};
 
     private final StateMachine inner;
     private final ApplicationLimits limits;
@@ -47,6 +59,9 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
 
     /** That of the last command; null if it had none. */
     private LeaderStamp stamp;
+
+    /** The outcome that the sessions may let through; null at other times. */
+    private ApplicationCommand.Outcome outcome;
 
     private long schemaIndex;
 
@@ -78,15 +93,22 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
         ApplicationCommand command = ApplicationCommand.decode(stamped.command());
         if (command instanceof ApplicationCommand.Submit submit) {
             commandVersion = submit.version();
-            return sessions.apply(
-                    index, timeNanos, commandVersion > view.version() ? NOTHING : submit.sessionCommand());
+            if (commandVersion > view.version()) {
+                return sessions.apply(index, timeNanos, NOTHING);
+            }
+            return view.hasOutcomes() && submit.execute() != null
+                    ? applyWithoutOutcome(index, timeNanos, submit.execute())
+                    : sessions.apply(index, timeNanos, submit.sessionCommand());
+        } else if (command instanceof ApplicationCommand.Outcome evaluated) {
+            return view.hasOutcomes() ? apply(index, timeNanos, evaluated) : sessions.apply(index, timeNanos, NOTHING);
         }
         sessions.advance(index, timeNanos);
-        if (command instanceof ApplicationCommand.FireTimers fire) {
+        if (command instanceof ApplicationCommand.FireTimers fire && !view.hasOutcomes()) {
             fireTimers(index, timeNanos, fire.countMax());
         } else if (command instanceof ApplicationCommand.Upgrade upgrade) {
-            int version = Math.max(view.version(), upgrade.version());
-            view = requireSupported(new ApplicationView(version, view.timers(), view.events()));
+            upgrade(upgrade);
+        } else if (command instanceof ApplicationCommand.EnableOutcomes enable) {
+            enableOutcomes(index, enable);
         } else if (command instanceof ApplicationCommand.DiscardEvents discard) {
             view = view.withEvents(view.events().discardingBefore(discard.before()));
         } else if (command instanceof ApplicationCommand.RestartEvents && inner instanceof InMemoryStateMachine) {
@@ -94,6 +116,67 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
                     EventLog.startingAt(Math.max(index, view.events().next())));
         }
         return NOTHING;
+    }
+
+    private void upgrade(ApplicationCommand.Upgrade upgrade) {
+        view = requireSupported(view.withVersion(Math.max(view.version(), upgrade.version())));
+    }
+
+    private void enableOutcomes(long index, ApplicationCommand.EnableOutcomes enable) {
+        if (supportedVersion >= ApplicationCommand.EnableOutcomes.VERSION_MIN) {
+            upgrade(enable.asUpgrade());
+        } else if (!view.hasOutcomes()) {
+            view = requireSupported(
+                    view.withOutcomes(new OutcomeChain(enable.afterCommands() ? index : 0, 0, List.of())));
+        }
+    }
+
+    private byte[] apply(long index, long timeNanos, ApplicationCommand.Outcome entry) {
+        boolean continuesChain = entry.base() == view.outcomes().lastId();
+        commandVersion = 1;
+        if (entry.execute() != null) {
+            if (!continuesChain) {
+                return applyWithoutOutcome(index, timeNanos, entry.execute());
+            }
+            outcome = entry;
+            byte[] result = sessions.apply(index, timeNanos, entry.execute().encode());
+            outcome = null;
+            return result;
+        }
+        sessions.advance(index, timeNanos);
+        if (!continuesChain || !entry.isPart() && !view.timers().isDue(entry.timerId(), timeNanos)) {
+            return NOTHING;
+        } else if (entry.isPart()) {
+            view = view.withOutcomes(view.outcomes().after(entry));
+        } else {
+            byte[] unused = applyOutcome(index, timeNanos, entry);
+        }
+        return APPLIED;
+    }
+
+    /** The sessions still answer a repeated command. They must not store "void" as the answer of a new one. */
+    private byte[] applyWithoutOutcome(long index, long timeNanos, SessionCommand.Execute execute) {
+        if (answers().wouldExecute(execute)) {
+            sessions.advance(index, timeNanos);
+            return NOTHING;
+        }
+        return sessions.apply(index, timeNanos, execute.encode());
+    }
+
+    private byte[] applyOutcome(long index, long timeNanos, ApplicationCommand.Outcome last) {
+        byte[] whole = view.outcomes().assemble(last);
+        view = view.withOutcomes(view.outcomes().after(last));
+        EntryContext context = new EntryContext(new EntryContext.Entry(index, timeNanos, 1, null), view, limits);
+        if (last.timerId() != null) {
+            context.cancel(last.timerId());
+        }
+        try {
+            byte[] result = ((EvaluatingHandler) inner).applyOutcome(context, last.timerId(), whole);
+            close(context);
+            return result;
+        } catch (Exception e) {
+            throw unchecked(e);
+        }
     }
 
     private void fireTimers(long index, long timeNanos, int countMax) {
@@ -125,6 +208,10 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
                     + " of the state machine, but this member's code supports only version " + supportedVersion
                     + ": upgrade this member");
         }
+        if (next.hasOutcomes() && evaluator() == null) {
+            throw new IncompatibleStateException("the cluster's log has the outcomes of a typed service, which this"
+                    + " member's state machine cannot apply: give it the service itself, without a wrapper");
+        }
         if (!next.isInitial() && !(inner instanceof InMemoryStateMachine)) {
             throw new IllegalArgumentException(
                     "the cluster's state machine has timers or events, but this member's is no"
@@ -150,7 +237,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
                 ? rest
                 : out -> {
                     SnapshotOutput buffered = SnapshotOutput.over(out);
-                    buffered.write(FORMAT_WITH_VIEW);
+                    buffered.write(captured.hasOutcomes() ? FORMAT_WITH_OUTCOMES : FORMAT_WITH_VIEW);
                     captured.writeTo(new DataOutputStream(buffered));
                     rest.writeTo(buffered);
                     buffered.flush();
@@ -177,8 +264,8 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             throw new IllegalArgumentException(
                     "the cluster's state machine is a DurableStateMachine, but this member's is in"
                             + " memory: start it with the durable one");
-        } else if (format == FORMAT_WITH_VIEW) {
-            restored = requireSupported(ApplicationView.read(new DataInputStream(in)));
+        } else if (format == FORMAT_WITH_VIEW || format == FORMAT_WITH_OUTCOMES) {
+            restored = requireSupported(ApplicationView.read(new DataInputStream(in), format == FORMAT_WITH_OUTCOMES));
         } else {
             restored = ApplicationView.INITIAL;
             in.reset();
@@ -229,7 +316,18 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
 
     @Override
     public long schemaIndex() {
-        return schemaIndex;
+        Evaluator evaluator = evaluator();
+        return evaluator == null ? schemaIndex : Math.max(schemaIndex, evaluator.schemaIndex());
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return supportedVersion < ApplicationCommand.EnableOutcomes.VERSION_MIN ? Evaluator.of(inner) : null;
+    }
+
+    @Override
+    public List<ReplicaExtension> extensions(CommandPrefix prefix, EvaluationPorts ports) {
+        return evaluator() == null ? List.of() : List.of(new InMemoryQueries(this, prefix, ports));
     }
 
     /** The sessions, for inspection only. */
@@ -253,7 +351,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
 
             @Override
             public long version() {
-                return own.version() == 0 ? 0 : (long) supportedVersion << Integer.SIZE | own.version();
+                return own.version() == 0 ? 0 : (long) comparedVersion() << Integer.SIZE | own.version();
             }
 
             @Override
@@ -282,6 +380,9 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
 
         @Override
         public byte[] apply(long index, long timeNanos, byte[] command) {
+            if (outcome != null) {
+                return applyOutcome(index, timeNanos, outcome);
+            }
             EntryContext context =
                     new EntryContext(new EntryContext.Entry(index, timeNanos, commandVersion, stamp), view, limits);
             try {

@@ -24,6 +24,11 @@ public final class CommandPrefix {
         return bytes.length >= prefix.length && Arrays.equals(prefix, 0, prefix.length, bytes, 0, prefix.length);
     }
 
+    /** The number of its bytes. */
+    int length() {
+        return prefix.length;
+    }
+
     /** Returns a copy of the bytes with the prefix. */
     public byte[] add(byte[] bytes) {
         return ByteBuffer.allocate(prefix.length + bytes.length)

@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ProposalStamper;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -30,9 +31,14 @@ final class CommandStamper implements ReplicaExtension, ProposalStamper {
     public Optional<byte[]> stamp(byte[] command) {
         return application
                 .stampSchema()
-                .filter(schema -> prefix.matches(command))
+                .filter(schema -> prefix.matches(command) && !application.view().hasOutcomes())
                 .map(schema -> new LeaderStamp(host.core().term(), epochMillis.getAsLong(), schema))
                 .map(stamp -> prefix.add(new StampedCommand(stamp, prefix.remove(command)).encode()));
+    }
+
+    /** What a stamp would tell the calls that are evaluated now. */
+    Evaluator.Basis basis() {
+        return new Evaluator.Basis(application.view().version(), host.core().term(), epochMillis.getAsLong());
     }
 
     @Override

@@ -79,7 +79,7 @@ final class EntryContext implements CommandContext {
     public void publish(String topic, byte[] payload) {
         requireOpen();
         EventLog events = view.events().with(Objects.requireNonNull(topic, "topic"), payload.clone());
-        view = new ApplicationView(view.version(), view.timers(), events.trimmedTo(limits));
+        view = view.withEvents(events.trimmedTo(limits));
         addEffect(PUBLISH, topic).add(payload);
     }
 

@@ -2,6 +2,8 @@ package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
@@ -27,6 +29,17 @@ public interface HostedApplication extends StateMachine, DigestSource.Provider {
     /** The newest version that this member's code supports. */
     int supportedVersion();
 
+    /**
+     * The version that separates the states whose digests can be compared. A user's digest may change with the code.
+     * That of an evaluator does not, and so is compared during an upgrade, when replicas are most likely to differ.
+     */
+    default int comparedVersion() {
+        return evaluator() == null ? supportedVersion() : view().version();
+    }
+
+    /** Null if every replica must run every command. An installed snapshot may replace it. */
+    Evaluator evaluator();
+
     ApplicationLimits limits();
 
     /** The schema of the next stamp; empty if the state machine uses no stamps. */
@@ -43,7 +56,5 @@ public interface HostedApplication extends StateMachine, DigestSource.Provider {
     }
 
     /** The extensions that this kind of application needs, beyond those of every {@link ApplicationRuntime}. */
-    default List<ReplicaExtension> extensions() {
-        return List.of();
-    }
+    List<ReplicaExtension> extensions(CommandPrefix prefix, EvaluationPorts ports);
 }

@@ -39,6 +39,12 @@ public final class TimerTable implements Iterable<TimerTable.Timer> {
         return size() == 0 ? null : byDeadline.first().value();
     }
 
+    /** Whether there is a timer with this id whose deadline has been reached. */
+    boolean isDue(String id, long clusterNanos) {
+        Timer timer = byId.get(id);
+        return timer != null && timer.deadlineNanos() <= clusterNanos;
+    }
+
     /** The timers in the order in which they fire. */
     @Override
     public Iterator<Timer> iterator() {

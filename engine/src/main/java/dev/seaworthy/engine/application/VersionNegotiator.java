@@ -2,8 +2,10 @@ package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.evaluation.EvaluationProbe;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,15 +16,29 @@ import java.util.Map;
  * Raises the cluster's version of the application to the newest one that all members support. While the leader's code
  * is newer than that version, it asks all members in rounds. Only the replies of one round count, because a member may
  * have been rolled back since an earlier one. A member that is rolled back after its reply halts at the upgrade.
+ *
+ * <p>It also switches an application with an evaluator to outcomes, which rules out older releases. A cluster that has
+ * commands switches with its next version, if all members support that. A new one switches before its first command,
+ * unless a member says that it cannot. That command waits for one round, but not for a member that is down.
  */
 final class VersionNegotiator implements ReplicaExtension {
+    private record Support(int version, boolean hasOutcomes) {}
+
+    private static final Support NONE = new Support(0, false);
+
     private final HostedApplication application;
     private final CommandPrefix prefix;
-    private final Map<Member, Integer> replies = new LinkedHashMap<>();
+    private final Map<Member, Support> replies = new LinkedHashMap<>();
     private ExtensionHost host;
     private long round;
     private long nextRoundNanos;
     private long nextRequestNanos;
+
+    /** The term in which the first command has begun to wait for the switch. */
+    private long waitingTerm;
+
+    /** The term in which a member has ruled that switch out. */
+    private long declinedTerm;
 
     VersionNegotiator(HostedApplication application, CommandPrefix prefix) {
         this.application = application;
@@ -34,12 +50,42 @@ final class VersionNegotiator implements ReplicaExtension {
         host = started;
     }
 
+    /** Whether a ready leader's commands must wait, because they would be the first. If so, begins the switch. */
+    boolean holdsCommands() {
+        if (isNew() && waitingTerm != host.core().term()) {
+            waitingTerm = host.core().term();
+            replies.clear();
+            nextRoundNanos = host.now();
+            nextRequestNanos = host.now();
+        }
+        return isNew();
+    }
+
+    /** Whether no command is in the log, or can get there, before the switch. */
+    private boolean isNew() {
+        return canSwitch()
+                && !application.evaluator().hasCommands()
+                && declinedTerm != host.core().term();
+    }
+
+    private boolean canSwitch() {
+        return application.evaluator() != null && !application.view().hasOutcomes();
+    }
+
+    private boolean isCommandWaiting() {
+        return waitingTerm == host.core().term() && isNew();
+    }
+
     @Override
     public void afterRun() {
         if (host.now() < nextDeadlineNanos()) {
             return;
         }
         if (host.now() >= nextRoundNanos) {
+            if (isCommandWaiting() && host.core().configuration().isQuorum(replies::containsKey)) {
+                host.probe(EvaluationProbe.SWITCHED_WITHOUT_ALL_REPLIES);
+                enableOutcomes(application.view().version());
+            }
             round++;
             nextRoundNanos = host.now() + host.core().quorumTimeoutNanos();
             replies.clear();
@@ -53,7 +99,7 @@ final class VersionNegotiator implements ReplicaExtension {
                 host.send(member, ExtensionMessage.VERSION_REQUEST, out -> out.writeLong(round));
             }
         }
-        onReply(host.core().self(), application.supportedVersion());
+        onReply(host.core().self(), new Support(application.supportedVersion(), application.evaluator() != null));
     }
 
     private boolean isDurable() {
@@ -68,31 +114,64 @@ final class VersionNegotiator implements ReplicaExtension {
                 out.writeLong(asked);
                 out.writeInt(application.supportedVersion());
                 out.writeBoolean(isDurable());
+                if (application.evaluator() != null) {
+                    // Older releases neither send nor read this.
+                    out.writeBoolean(true);
+                }
             });
         } else if (type == ExtensionMessage.VERSION_REPLY && body.readLong() == round && host.isReadyLeader()) {
             int version = body.readInt();
             // An upgrade may be the first command, which requires that all members store the state in the same way.
-            onReply(from, body.readBoolean() == isDurable() ? version : 0);
+            boolean isSameKind = body.readBoolean() == isDurable();
+            onReply(from, isSameKind ? new Support(version, body.available() > 0 && body.readBoolean()) : NONE);
         }
     }
 
-    private void onReply(Member from, int version) {
-        replies.put(from, version);
-        int common = application.supportedVersion();
-        for (Member member : host.core().configuration().members()) {
-            common = Math.min(common, replies.getOrDefault(member, 0));
+    private void onReply(Member from, Support support) {
+        replies.put(from, support);
+        if (!support.hasOutcomes() && isCommandWaiting()) {
+            host.probe(EvaluationProbe.SWITCH_DECLINED);
+            declinedTerm = host.core().term();
         }
-        if (common > application.view().version()) {
+        int common = application.supportedVersion();
+        boolean switches = canSwitch();
+        for (Member member : host.core().configuration().members()) {
+            common = Math.min(common, replies.getOrDefault(member, NONE).version());
+            switches &= replies.getOrDefault(member, NONE).hasOutcomes();
+        }
+        if (common > application.view().version() || switches && isCommandWaiting()) {
             replies.clear();
             // The next round repeats a proposal that fails.
             nextRequestNanos = nextRoundNanos;
-            host.replica().propose(prefix.add(new ApplicationCommand.Upgrade(common).encode()), outcome -> {});
+            if (switches) {
+                enableOutcomes(common);
+            } else {
+                upgradeTo(common);
+            }
         }
+    }
+
+    /** The switch comes first: after the upgrade, nothing would repeat it. */
+    private void enableOutcomes(int version) {
+        if (!isNew()) {
+            host.probe(EvaluationProbe.SWITCHED_AFTER_COMMANDS);
+        }
+        host.replica().propose(prefix.add(new ApplicationCommand.EnableOutcomes(!isNew()).encode()), outcome -> {
+            if (outcome instanceof ProposalOutcome.Committed
+                    && version > application.view().version()) {
+                upgradeTo(version);
+            }
+        });
+    }
+
+    private void upgradeTo(int version) {
+        host.replica().propose(prefix.add(new ApplicationCommand.Upgrade(version).encode()), outcome -> {});
     }
 
     @Override
     public long nextDeadlineNanos() {
-        boolean canUpgrade = application.supportedVersion() > application.view().version() && host.isReadyLeader();
-        return canUpgrade ? Math.max(host.now(), nextRequestNanos) : Long.MAX_VALUE;
+        boolean hasWork = host.isReadyLeader()
+                && (application.supportedVersion() > application.view().version() || isCommandWaiting());
+        return hasWork ? Math.max(host.now(), nextRequestNanos) : Long.MAX_VALUE;
     }
 }

@@ -182,10 +182,15 @@ public final class RaftCore {
 
     /** The host has taken a snapshot of the state machine after an applied entry, and made it durable. */
     public void onSnapshotSaved(long nowNanos, SnapshotMeta snapshot) {
+        onSnapshotSaved(nowNanos, snapshot, 0);
+    }
+
+    /** The same if no entry up to {@code obsoleteIndex} may stay in the log as a trailing entry of the snapshot. */
+    public void onSnapshotSaved(long nowNanos, SnapshotMeta snapshot, long obsoleteIndex) {
         if (refusesEvents(nowNanos)) {
             return;
         }
-        snapshots.onSaved(snapshot);
+        snapshots.onSaved(snapshot, obsoleteIndex);
         finish();
     }
 

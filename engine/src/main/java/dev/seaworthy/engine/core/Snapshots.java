@@ -20,7 +20,7 @@ final class Snapshots {
     }
 
     /** Compacts the log after the host has taken a snapshot and made it durable. */
-    void onSaved(SnapshotMeta saved) {
+    void onSaved(SnapshotMeta saved, long obsoleteIndex) {
         long index = saved.last().index();
         if (index > state.commitIndex) {
             state.halt(
@@ -38,7 +38,7 @@ final class Snapshots {
                     "a snapshot is said to end with " + saved.last() + ", but that entry is of term "
                             + state.log.termAt(index));
         } else {
-            compactTo(saved);
+            compactTo(saved, obsoleteIndex);
         }
     }
 
@@ -172,9 +172,10 @@ final class Snapshots {
         }
     }
 
-    private void compactTo(SnapshotMeta saved) {
+    private void compactTo(SnapshotMeta saved, long obsoleteIndex) {
         long last = saved.last().index();
         long keepFrom = Math.max(state.log.base().index(), last - state.limits().trailingEntries());
+        keepFrom = Math.max(keepFrom, Math.min(obsoleteIndex, last));
         long bytesMax = state.options.internalLimits().trailingBytesMax();
         while (state.log.bytesBetween(keepFrom, last) > bytesMax) {
             state.probes.hit(ReplicaProbe.TRAILING_ENTRIES_TOO_LARGE);

@@ -28,7 +28,6 @@ final class DigestJudge {
     private static final class Reporter {
         private final Member member;
         private final long process;
-        private final long version;
         private final DivergencePolicy policy;
 
         /** The last index at which it has agreed with a majority, and with another member. */
@@ -43,12 +42,11 @@ final class DigestJudge {
         Reporter(Member member, DigestReport report) {
             this.member = member;
             process = report.process();
-            version = report.version();
             policy = report.policy();
         }
     }
 
-    private record Sample(Reporter from, DigestWindow window) {
+    private record Sample(Reporter from, long version, DigestWindow window) {
         /** Null if there is nothing to compare. */
         Object value(Kind kind) {
             if (kind == Kind.STATE) {
@@ -60,7 +58,7 @@ final class DigestJudge {
         boolean isComparableTo(Sample other, Kind kind) {
             return value(kind) != null
                     && (kind == Kind.STATE
-                            ? from.version == other.from.version
+                            ? version == other.version
                             : window.firstIndex() == other.window.firstIndex());
         }
     }
@@ -92,14 +90,14 @@ final class DigestJudge {
         from.restoredIndex = Math.max(from.restoredIndex, report.restoredIndex());
         findings.computeIfPresent(
                 member,
-                (key, found) -> found.process() == from.process ? found : found.afterRestart(from.version != 0));
+                (key, found) -> found.process() == from.process ? found : found.afterRestart(report.version() != 0));
         for (DigestWindow window : report.windows()) {
             if (window.lastIndex() > from.receivedIndex) {
                 from.receivedIndex = window.lastIndex();
                 comparisons
                         .computeIfAbsent(window.lastIndex(), index -> new Comparison(nowNanos, new ArrayList<>()))
                         .samples()
-                        .add(new Sample(from, window));
+                        .add(new Sample(from, report.version(), window));
                 undecided.add(window.lastIndex());
             }
         }

@@ -1,10 +1,12 @@
 package dev.seaworthy.engine.durable;
 
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.durable.Database.Result;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import java.util.ArrayDeque;
@@ -28,6 +30,7 @@ final class BatchApplier {
     private ApplicationView view;
     private RetainedAnswers retained;
     private DurableStateMachine machine;
+    private ApplicationStateMachine application;
     private OptionalLong stateDigest;
     private boolean applying;
 
@@ -45,6 +48,7 @@ final class BatchApplier {
         view = database.get().application().view();
         retained = database.get().application().answers();
         machine = database.get().machine();
+        application = database.get().application();
         stateDigest = database.get().stateDigest();
     }
 
@@ -68,6 +72,10 @@ final class BatchApplier {
     Optional<String> stampSchema() {
         int version = view.version();
         return machine.usesStamps(version) ? Optional.of(machine.stampSchema(version)) : Optional.empty();
+    }
+
+    Evaluator evaluator() {
+        return application.evaluator();
     }
 
     boolean isApplying() {

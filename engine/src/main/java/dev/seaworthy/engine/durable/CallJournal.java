@@ -1,6 +1,8 @@
 package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
@@ -22,7 +24,7 @@ import java.util.Optional;
  *
  * <p>A call is its effects, each after its tag, and then {@link #RESULT} with the result. Not thread safe.
  */
-final class CallJournal implements InMemoryStateMachine {
+final class CallJournal implements InMemoryStateMachine, EvaluatingHandler {
     private static final byte RESULT = 0;
     private static final byte SCHEDULE = 1;
     private static final byte CANCEL = 2;
@@ -69,6 +71,19 @@ final class CallJournal implements InMemoryStateMachine {
             database.onTimer(new RecordingContext(context), timerId);
             recordResult(NOTHING);
         }
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return Evaluator.of(database);
+    }
+
+    @Override
+    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception {
+        return replayed != null
+                ? replay(context)
+                : recordResult(
+                        ((EvaluatingHandler) database).applyOutcome(new RecordingContext(context), timerId, outcome));
     }
 
     private byte[] recordResult(byte[] result) {

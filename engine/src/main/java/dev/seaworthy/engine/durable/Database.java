@@ -7,7 +7,6 @@ import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.engine.session.SessionCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -24,8 +23,6 @@ import java.util.OptionalLong;
  * After an exception it may only be closed.
  */
 public final class Database {
-    private static final byte[] NOTHING = {};
-
     /** @param effects see {@link ApplicationStateMachine#lastEffects} */
     record Result(long index, byte[] bytes, long effects, OptionalLong state) {}
 
@@ -143,7 +140,9 @@ public final class Database {
             results.add(new Result(entry.index(), result, application.lastEffects(), state));
             delta.writeLong(entry.index());
             delta.writeLong(entry.timeNanos());
-            Encodable.writeBytes(delta, withoutUserBytes(command));
+            // A replay does not need the user's command, which can be large.
+            Encodable.writeBytes(
+                    delta, ApplicationCommand.decode(command).withoutUserBytes().encode());
             journal.drainTo(delta);
             if (body.size() >= limits.batchBytesMax() || machine.isBatchFull()) {
                 break;
@@ -162,21 +161,6 @@ public final class Database {
         machine.commit(slot, record.encode());
         count(record);
         return results;
-    }
-
-    /** A replay does not need the user's command, which can be large. */
-    private static byte[] withoutUserBytes(byte[] command) {
-        try {
-            if (ApplicationCommand.decode(command) instanceof ApplicationCommand.Submit submit
-                    && SessionCommand.decode(submit.sessionCommand()) instanceof SessionCommand.Execute execute) {
-                SessionCommand bare = new SessionCommand.Execute(
-                        execute.clientId(), execute.sequence(), execute.firstUnanswered(), NOTHING);
-                return new ApplicationCommand.Submit(submit.version(), bare.encode()).encode();
-            }
-            return command;
-        } catch (IllegalArgumentException malformed) {
-            return NOTHING;
-        }
     }
 
     /** The index of the last command; 0 if there is none. */

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.QueryQueue;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Path;
@@ -32,17 +33,13 @@ final class DatabaseScheduler {
     private Runnable waitingInstall;
 
     DatabaseScheduler(
-            ExtensionHost host,
-            DurablePorts ports,
-            DatabaseHandle database,
-            BatchApplier batches,
-            DurableLimits limits) {
+            ExtensionHost host, DurablePorts ports, DatabaseHandle database, BatchApplier batches, QueryQueue queries) {
         this.host = host;
         this.ports = ports;
         this.database = database;
         this.batches = batches;
         writes = new JobLane(host, ports, StateWorkers.Lane.WRITE);
-        queries = new QueryQueue(host, ports, database, limits);
+        this.queries = queries;
         checkpoints = new JobLane(host, ports, StateWorkers.Lane.CHECKPOINT);
     }
 

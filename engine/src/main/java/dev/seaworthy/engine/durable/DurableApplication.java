@@ -8,6 +8,8 @@ import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -97,7 +99,7 @@ public final class DurableApplication implements HostedApplication {
 
             @Override
             public long version() {
-                return batches.stateDigest().isPresent() ? supportedVersion : 0;
+                return batches.stateDigest().isPresent() ? comparedVersion() : 0;
             }
 
             @Override
@@ -200,7 +202,13 @@ public final class DurableApplication implements HostedApplication {
     }
 
     @Override
-    public List<ReplicaExtension> extensions() {
+    public Evaluator evaluator() {
+        return batches.evaluator();
+    }
+
+    @Override
+    public List<ReplicaExtension> extensions(CommandPrefix prefix, EvaluationPorts evaluation) {
+        extension.evaluation = evaluation;
         return List.of(extension);
     }
 

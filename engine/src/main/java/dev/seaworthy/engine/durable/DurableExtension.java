@@ -6,6 +6,8 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.QueryQueue;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.ExternalState;
@@ -21,6 +23,9 @@ final class DurableExtension implements ExternalState {
     private final BatchApplier batches;
     private final CommandPrefix prefix;
     private final DurableLimits limits;
+
+    /** Set before the start. */
+    EvaluationPorts evaluation;
 
     // Null until the start.
     private ExtensionHost host;
@@ -53,10 +58,19 @@ final class DurableExtension implements ExternalState {
     @Override
     public void start(ExtensionHost started) {
         host = started;
-        scheduler = new DatabaseScheduler(host, ports, database, batches, limits);
+        scheduler = new DatabaseScheduler(host, ports, database, batches, newQueryQueue());
         JobLane transfers = new JobLane(host, ports, StateWorkers.Lane.TRANSFER);
         sender = new CheckpointSender(host, ports.files(), scheduler, transfers, limits);
         receiver = new CheckpointReceiver(host, ports, scheduler, transfers);
+    }
+
+    private QueryQueue newQueryQueue() {
+        return new QueryQueue(
+                host,
+                new DatabaseQueries(host, database, batches, ports.observer()),
+                evaluation.withWorkers((work, done) -> ports.workers().submit(StateWorkers.Lane.QUERY, work, done)),
+                limits.waitingQueriesMax(),
+                limits.runningQueriesMax());
     }
 
     ExtensionHost host() {
@@ -163,7 +177,9 @@ final class DurableExtension implements ExternalState {
 
     @Override
     public long nextDeadlineNanos() {
-        return Math.min(sender.nextDeadlineNanos(), receiver.nextDeadlineNanos());
+        return Math.min(
+                scheduler.queries().nextDeadlineNanos(),
+                Math.min(sender.nextDeadlineNanos(), receiver.nextDeadlineNanos()));
     }
 
     @Override

@@ -92,7 +92,7 @@ final class JobLane {
     }
 
     private void startWaiting() {
-        while (!failed && !waiting.isEmpty() && (running == 0 || lane == StateWorkers.Lane.QUERY)) {
+        while (!failed && !waiting.isEmpty() && running == 0) {
             running++;
             startedNanos = host.now();
             waiting.remove().run();

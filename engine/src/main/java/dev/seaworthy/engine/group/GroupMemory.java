@@ -21,6 +21,11 @@ public final class GroupMemory {
         return admitted;
     }
 
+    /** Takes bytes for a group that has already allocated them, even beyond its share. */
+    public synchronized void take(long groupId, long bytes) {
+        account(groupId, bytes);
+    }
+
     /** Returns bytes that a group has taken. */
     public synchronized void release(long groupId, long bytes) {
         account(groupId, -bytes);

@@ -1,12 +1,14 @@
 package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.core.Admission;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.LeadershipEvents;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.wire.FrameException;
@@ -25,6 +27,9 @@ public final class ExtensionHost {
     private final Ports ports;
     private final Limits limits;
     private final EffectRunner.Parts parts;
+
+    /** See {@link #discardLogThrough}. */
+    long obsoleteIndex;
 
     ExtensionHost(Replica replica, Ports ports, Limits limits, EffectRunner.Parts parts) {
         this.replica = replica;
@@ -80,6 +85,31 @@ public final class ExtensionHost {
     /** Reports the proposals of an ended leadership as unknown, because their results will not be computed here. */
     public void abandonProposals() {
         parts.waiting().onLeadershipLost();
+    }
+
+    /**
+     * Appends an entry for a proposal that was {@linkplain ProposalInterceptor intercepted}. Only a task of
+     * {@link #execute} may call this.
+     *
+     * @param listener is called only if the entry is accepted
+     */
+    public Admission append(byte[] proposed, byte[] payload, ProposalOutcome.Listener listener) {
+        return replica.inputs().append(proposed, payload, listener);
+    }
+
+    /** Ends such a proposal, of so many bytes, as not executed. */
+    public void refuse(ProposalOutcome.Listener listener, Reason reason, int bytes) {
+        replica.inputs().refuse(listener, reason, bytes);
+    }
+
+    /** Takes a snapshot, after which the log no longer has the entries up to this applied one, for any member. */
+    public void discardLogThrough(long index) {
+        if (index > obsoleteIndex) {
+            obsoleteIndex = index;
+            if (core().status().snapshotIndex() < index) {
+                replica.takeSnapshot(saved -> {});
+            }
+        }
     }
 
     /** Passes an event to the core's leadership policy in the next run. */

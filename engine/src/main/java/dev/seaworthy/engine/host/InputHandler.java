@@ -11,7 +11,6 @@ import dev.seaworthy.engine.wire.Frame;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Passes the inputs of a replica to its core. Not thread safe. */
@@ -81,28 +80,39 @@ final class InputHandler implements Input.Handler {
 
     @Override
     public void onProposal(Input.Proposal input) {
-        if (core.role() == RoleName.LEADER && parts.applier().external().isBacklogged()) {
-            ports.observer().onRefused(Reason.OVERLOADED);
-            input.listener().onOutcome(new ProposalOutcome.Refused(Reason.OVERLOADED, core.leaderId()));
-            return;
+        boolean leads = core.role() == RoleName.LEADER;
+        if (leads && parts.applier().external().isBacklogged()) {
+            refuse(input.listener(), Reason.OVERLOADED, 0);
+        } else if (!leads || !replica.interceptor().intercept(input.command(), input.listener())) {
+            byte[] command = replica.stamper().stamp(input.command()).orElse(input.command());
+            Admission admission = append(input.command(), command, input.listener());
+            if (!admission.isAccepted()) {
+                refuse(input.listener(), admission.refusal(), command.length);
+            }
         }
-        Optional<byte[]> stamped = replica.stamper().stamp(input.command());
-        stamped.ifPresent(bytes -> ports.observer().onStamped(input.command(), bytes));
-        byte[] command = stamped.orElse(input.command());
-        Admission admission = replica.fullDisks().refuses(input.command())
+    }
+
+    /** See {@link ExtensionHost#append}. */
+    @SuppressWarnings("ReferenceEquality") // observers recognize a proposal by its array
+    Admission append(byte[] proposed, byte[] payload, ProposalOutcome.Listener listener) {
+        if (payload != proposed) {
+            ports.observer().onStamped(proposed, payload);
+        }
+        Admission admission = replica.fullDisks().refuses(proposed)
                 ? new Admission(0, Reason.DISK_FULL)
-                : core.onPropose(replica.nowNanos(), command.length);
+                : core.onPropose(replica.nowNanos(), payload.length);
         if (admission.isAccepted()) {
-            waiting.proposals().add(new EntryId(core.term(), admission.number()), input.listener());
-            effects.onProposal(command);
+            waiting.proposals().add(new EntryId(core.term(), admission.number()), listener);
+            effects.onProposal(payload);
             replica.carryOut();
             effects.onInputHandled();
-        } else {
-            ports.observer().onRefused(admission.refusal());
-            Reason reason = admission.refusal();
-            String detail = sizeDetail(reason, command.length);
-            input.listener().onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), detail));
         }
+        return admission;
+    }
+
+    void refuse(ProposalOutcome.Listener listener, Reason reason, int bytes) {
+        ports.observer().onRefused(reason);
+        listener.onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), sizeDetail(reason, bytes)));
     }
 
     private String sizeDetail(Reason reason, int bytes) {
@@ -171,7 +181,7 @@ final class InputHandler implements Input.Handler {
     @Override
     public void onSnapshotSaved(Input.SnapshotSaved input) {
         parts.applier().snapshotSaved(input.snapshot());
-        core.onSnapshotSaved(replica.nowNanos(), input.snapshot());
+        core.onSnapshotSaved(replica.nowNanos(), input.snapshot(), replica.obsoleteIndex());
     }
 
     @Override

@@ -58,6 +58,7 @@ public final class Replica {
     private final EffectRunner effects;
     private final RequestedChanges changes;
     private final ProposalStamper stamper;
+    private final ProposalInterceptor interceptor;
 
     private long nowNanos;
 
@@ -92,6 +93,8 @@ public final class Replica {
                                 features))
                 .toList();
         stamper = ReplicaExtension.find(extensions, ProposalStamper.class).orElse(command -> Optional.empty());
+        interceptor =
+                ReplicaExtension.find(extensions, ProposalInterceptor.class).orElse((command, listener) -> false);
         this.options = options;
         this.ports = ports;
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
@@ -368,6 +371,18 @@ public final class Replica {
 
     ProposalStamper stamper() {
         return stamper;
+    }
+
+    ProposalInterceptor interceptor() {
+        return interceptor;
+    }
+
+    InputHandler inputs() {
+        return inputs;
+    }
+
+    long obsoleteIndex() {
+        return host.obsoleteIndex;
     }
 
     FeatureNegotiator features() {

@@ -10,16 +10,30 @@ import java.util.TreeMap;
  */
 public final class RetainedAnswers {
     private final SortedTree<Long, Session> sessions;
+    private final SessionLimits limits;
     private final long bytes;
 
-    private RetainedAnswers(SortedTree<Long, Session> sessions, long bytes) {
-        this.sessions = sessions;
+    private RetainedAnswers(SessionTable.View table, long bytes) {
+        sessions = table.sessions();
+        limits = table.limits();
         this.bytes = bytes;
     }
 
     /** Takes constant time. */
     public static RetainedAnswers of(SessionedStateMachine machine) {
-        return new RetainedAnswers(machine.tableView().sessions(), machine.resultBytes());
+        return new RetainedAnswers(machine.tableView(), machine.resultBytes());
+    }
+
+    /** Whether a command would reach the state machine as the next entry, unless its session expires at that entry. */
+    public boolean wouldExecute(SessionCommand.Execute command) {
+        Session session = sessions.get(command.clientId());
+        if (session == null) {
+            return false;
+        }
+        long ahead = command.sequence() - Math.max(session.firstUnanswered(), command.firstUnanswered());
+        return ahead >= 0
+                && ahead < limits.outstandingMax()
+                && session.answers().get(command.sequence()) == null;
     }
 
     /** Their total size. */

@@ -16,6 +16,8 @@ import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.durable.StateWorkers;
+import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.ByteBuffer;
@@ -64,7 +66,11 @@ final class DurableReplicas {
                     new ReplicaOptions(core, 10, 1 << 20, 0),
                     new Ports(disk, disk.snapshots, this::send, application, this),
                     disk.restored(configuration),
-                    ApplicationRuntime.extensions(application, CommandPrefix.NONE, () -> 0));
+                    ApplicationRuntime.extensions(
+                            application,
+                            CommandPrefix.NONE,
+                            () -> 0,
+                            EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT)));
             replica.start(now);
         }
 

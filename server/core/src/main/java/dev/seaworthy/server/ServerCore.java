@@ -103,7 +103,7 @@ public final class ServerCore implements ReplicaService {
         extensions.add(new SpaceFreeingCommands());
         if (store.hasApplication()) {
             extensions.addAll(ApplicationRuntime.extensions(
-                    store.application(), CompositeStateMachine.APPLICATION, ports.epochMillis()));
+                    store.application(), CompositeStateMachine.APPLICATION, ports.epochMillis(), ports.evaluation()));
         }
         digests.ifPresent(extensions::add);
     }

@@ -296,7 +296,7 @@ final class TestCluster {
                             false,
                             compaction),
                     machine,
-                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this, () -> 0),
+                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this, () -> 0, null),
                     DigestChecker.of(machine.digestSource(), digests));
             Limits limits = Limits.DEFAULT
                     .withTimeoutsNanos(100 * MILLI, 500 * MILLI, 1_000 * MILLI)

@@ -15,6 +15,7 @@ import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
 import dev.seaworthy.server.port.Workers;
 import dev.seaworthy.server.watch.WatchLimits;
+import dev.seaworthy.service.application.EvaluationRuntime;
 import dev.seaworthy.service.call.CoreCalls;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.GrpcEndpoints;
@@ -40,6 +41,7 @@ final class CoreRuntime implements AutoCloseable {
     private final CoreEvents events;
     private final WatchDispatcher watches;
     private final RelayChannels relays;
+    private final EvaluationRuntime evaluation;
 
     /** What the runtime shares with the rest of its member. */
     record Environment(
@@ -76,6 +78,7 @@ final class CoreRuntime implements AutoCloseable {
             work.run();
             execute(done);
         });
+        evaluation = new EvaluationRuntime(member.identity().member().nodeId(), member.meters());
         Relay relay = new GrpcRelay(relays, threads.clients(), this::execute);
         ServerLimits limits = CoreLimits.of(options.requestTimeout(), tuning);
         ClientEndpoints endpoints = options.effectiveClientEndpoints();
@@ -96,7 +99,8 @@ final class CoreRuntime implements AutoCloseable {
                         new Passwords(tuning.api().bcryptCost()),
                         MemberUrls::canonical,
                         events,
-                        System::currentTimeMillis),
+                        System::currentTimeMillis,
+                        evaluation.ofMember(this::execute)),
                 DigestChecker.of(machine.digestSource(), tuning.digests()));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
@@ -143,5 +147,6 @@ final class CoreRuntime implements AutoCloseable {
     @Override
     public void close() {
         relays.close();
+        evaluation.close();
     }
 }

@@ -23,6 +23,7 @@ import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.application.DurableGroups;
+import dev.seaworthy.service.application.EvaluationRuntime;
 import dev.seaworthy.service.application.LeadershipNotifier;
 import dev.seaworthy.service.application.ListenerThread;
 import dev.seaworthy.service.group.GroupBackupsService;
@@ -99,6 +100,7 @@ public final class GroupServer implements AutoCloseable {
 
     // Set while the host starts. The databases stay null for state machines in memory.
     private SpaceBudget space;
+    private Executor hostThread;
     private DurableGroups databases;
 
     /** Returns a builder, which configures and starts a server. */
@@ -113,13 +115,16 @@ public final class GroupServer implements AutoCloseable {
         listenerThread = new ListenerThread(settings.nodeId, wanted.concurrentListeners);
         leadership = new LeadershipNotifier(listenerThread);
         wanted.leadershipListeners.forEach(leadership::add);
+        EvaluationRuntime evaluation = new EvaluationRuntime(settings.nodeId, meters);
+        resources.add(evaluation::close);
         long budgetBytes = wanted.options.memoryPartBytes();
         // No less than a single group may keep.
         running = new RunningApplications(
                 Math.max(budgetBytes, ApplicationLimits.DEFAULT.sessions().resultBytesMax()),
                 Math.max(budgetBytes, 2 * ApplicationLimits.DEFAULT.eventBytesMax()),
                 leadership::of,
-                System::currentTimeMillis);
+                System::currentTimeMillis,
+                evaluation.ofHost(task -> hostThread.execute(task), budgetBytes));
         unlistedHosts = settings.peers.keySet().stream()
                 .filter(id -> id != settings.nodeId && !wanted.clientAddresses.containsKey(id))
                 .toList();
@@ -179,6 +184,7 @@ public final class GroupServer implements AutoCloseable {
     }
 
     private GroupApplication.Factory applications(GroupServerBuilder wanted, long clusterId, Executor thread) {
+        hostThread = thread;
         if (wanted.durable != null) {
             databases = new DurableGroups(
                     new DurableGroups.Host(clusterId, settings.nodeId, settings.directory, thread, running, meters),

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.application;
 
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.LeaderStamp;
@@ -13,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Passes calls to a handler, and records what they do. Not thread safe. */
-public class CallRecorder implements CommandHandler {
+public class CallRecorder implements EvaluatingHandler {
     private final CommandHandler handler;
     private final TreeMap<Long, List<HandlerCall>> calls = new TreeMap<>();
 
@@ -25,7 +27,8 @@ public class CallRecorder implements CommandHandler {
 
     /** The last entry with which the handler has got a schema; 0 for none. */
     public final long schemaIndex() {
-        return schemaIndex;
+        Evaluator evaluator = Evaluator.of(handler);
+        return evaluator == null ? schemaIndex : Math.max(schemaIndex, evaluator.schemaIndex());
     }
 
     /** Returns and forgets the calls for the entry at this index. */
@@ -47,6 +50,19 @@ public class CallRecorder implements CommandHandler {
         Recording recording = new Recording(context, new TreeMap<>(), new ArrayList<>());
         handler.onTimer(recording, timerId);
         add(recording, timerId, new byte[0]);
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return Evaluator.of(handler);
+    }
+
+    @Override
+    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception {
+        Recording recording = new Recording(context, new TreeMap<>(), new ArrayList<>());
+        byte[] result = ((EvaluatingHandler) handler).applyOutcome(recording, timerId, outcome);
+        add(recording, timerId, result.clone());
+        return result;
     }
 
     private void add(Recording recording, String timerId, byte[] result) {

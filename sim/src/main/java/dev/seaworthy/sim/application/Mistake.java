@@ -38,6 +38,12 @@ public enum Mistake {
         sink.report(property, name(), text("cause"), ": ", Sentence.of(evidence), ". Fix: ", text("fix"));
     }
 
+    /** The same for a state machine that checks itself. */
+    public ViolationException exception(String evidence) {
+        return new ViolationException(
+                property, name(), text("cause") + ": " + evidence + ". Fix: " + text("fix"), null);
+    }
+
     private String text(String part) {
         return ResourceBundle.getBundle("dev.seaworthy.sim.application.mistakes", Locale.ROOT)
                 .getString(name() + "." + part);

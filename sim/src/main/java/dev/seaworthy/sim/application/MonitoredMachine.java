@@ -4,6 +4,7 @@ import static dev.seaworthy.sim.event.Sentence.index;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Wraps the state machine under test and records which commands reach it, so that the oracles need not trust the
@@ -136,6 +138,19 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
                     described == null ? "" : describe().insteadOf(described));
         }
         return answer;
+    }
+
+    /** Prepares a query for a worker. A state machine that checks its queries does so here. */
+    Evaluator.Query prepare(Supplier<Evaluator.Query> query) {
+        callbacks.accept(Callback.QUERY);
+        try {
+            return query.get();
+        } catch (RuntimeException | Error e) {
+            report("during a query", e);
+            return ForwardingEvaluator.queryOf(() -> {
+                throw e;
+            });
+        }
     }
 
     private byte[] answerQuery(byte[] query) {

@@ -1,6 +1,8 @@
 package dev.seaworthy.sim.application;
 
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandContext;
@@ -11,6 +13,7 @@ import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.StateDigest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
 
 /** A state machine in memory whose calls are recorded. Not thread safe. */
 public final class RecordedMachine extends CallRecorder
@@ -47,6 +50,29 @@ public final class RecordedMachine extends CallRecorder
             monitored.report("in onTimer for the timer " + timerId + " at index " + context.index(), e);
             throw e;
         }
+    }
+
+    @Override
+    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception {
+        try {
+            return super.applyOutcome(context, timerId, outcome);
+        } catch (Throwable e) {
+            monitored.report("while applying the outcome at index " + context.index(), e);
+            throw e;
+        }
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        Evaluator inner = super.evaluator();
+        return inner == null
+                ? null
+                : new ForwardingEvaluator(inner) {
+                    @Override
+                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                        return monitored.prepare(() -> inner.prepare(query, failures));
+                    }
+                };
     }
 
     @Override

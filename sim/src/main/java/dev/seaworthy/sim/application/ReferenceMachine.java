@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.io.ByteArrayInputStream;
@@ -34,8 +35,14 @@ public final class ReferenceMachine implements RemainingTimers.Reference {
     }
 
     /** Executes the next command and adds it to the log, unless the state machine throws, which is a violation. */
+    @Override
     public void apply(LogEntry entry) {
         execute(entry).ifPresent(log::add);
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return application.evaluator();
     }
 
     /** The same without the log. */

@@ -10,10 +10,14 @@ import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
+import dev.seaworthy.sim.scenario.ServiceScenarios;
 
 /** The simulator of this module, running the engine that this class is linked against. */
 public final class RaftSimulator implements Simulator {
-    /** Of so many consecutive seeds of the default mixture, three have hosts, and every fifth is a canary run. */
+    /**
+     * Of so many consecutive seeds of the default mixture, three have hosts, every fifth is a canary run, and three
+     * more run a typed service, one of them on hosts.
+     */
     private static final int PERIOD = 20;
 
     private static final Portfolio CANARIES = new Portfolio(0, Profile.CANARY, Hazards.ALL);
@@ -28,6 +32,8 @@ public final class RaftSimulator implements Simulator {
             case 9, 13, 19 ->
                 GroupScenarioGenerator.generate(
                         seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.IN_MIXTURE);
+            case 8, 14 -> ServiceScenarios.ofMembers(seed);
+            case 18 -> ServiceScenarios.ofHosts(seed);
             case 0, 5, 10, 15 -> ScenarioGenerator.generate(seed, CANARIES);
             default -> ScenarioGenerator.generate(seed, portfolio);
         };

@@ -31,6 +31,11 @@ public interface Subject {
         return null;
     }
 
+    /** Whether the code before an upgrade can apply outcomes, if the newest code can. */
+    default boolean previousHasOutcomes() {
+        return true;
+    }
+
     /** The operation of client 0 that stands for a timer in the history; null if the model ignores the timer. */
     default ClientOperation timerOperation(String timerId, long number) {
         return null;

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.ExecutionLog;
 import dev.seaworthy.sim.application.HandlerCall;
@@ -44,6 +45,7 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
     }
 
     /** Executes the next committed command, or reports a violation. */
+    @Override
     public void apply(LogEntry entry) {
         byte[] result;
         try {
@@ -69,6 +71,11 @@ public final class ReferenceDatabase implements RemainingTimers.Reference {
                 application.view(),
                 application.digest(),
                 false));
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return database.application().evaluator();
     }
 
     @Override

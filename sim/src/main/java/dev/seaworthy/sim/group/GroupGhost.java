@@ -242,6 +242,13 @@ final class GroupGhost implements DurableView, ViolationSink {
         }
     }
 
+    /** If so, each process of a replica may take one snapshot to drop those commands. */
+    boolean hasSwitchedAfterCommands() {
+        return history != null
+                && history.view.hasOutcomes()
+                && history.view.outcomes().lastCommandIndex() > 0;
+    }
+
     boolean isCatalog() {
         return id == GroupCatalog.GROUP_ID;
     }

@@ -56,8 +56,10 @@ final class GroupHistory {
         /** Null if it opens or closes a session. */
         private final ClientOperation operation;
 
-        /** A leader's log holds this very array, which identifies the entry. */
-        private byte[] bytes;
+        private final byte[] bytes;
+
+        /** A leader's log holds this very array, which identifies the entry. A void one is followed by another. */
+        private byte[] payload;
 
         private boolean refused;
         private boolean reportedAsNotExecuted;
@@ -69,6 +71,7 @@ final class GroupHistory {
         private Proposal(ClientOperation operation, byte[] bytes) {
             this.operation = operation;
             this.bytes = bytes;
+            payload = bytes;
         }
     }
 
@@ -181,14 +184,14 @@ final class GroupHistory {
 
     @SuppressWarnings("ReferenceEquality") // as below
     void onStamped(byte[] command, byte[] stamped) {
-        proposed.stream().filter(it -> it.bytes == command).forEach(it -> it.bytes = stamped);
+        proposed.stream().filter(it -> it.bytes == command).forEach(it -> it.payload = stamped);
     }
 
     @SuppressWarnings("ReferenceEquality") // equal commands of different attempts are different arrays
     void onAppended(LogEntry entry) {
         for (int i = proposed.size() - 1; i >= 0; i--) {
-            if (proposed.get(i).bytes == entry.payload()) {
-                appended.put(new EntryId(entry.term(), entry.index()), proposed.remove(i));
+            if (proposed.get(i).payload == entry.payload()) {
+                appended.put(new EntryId(entry.term(), entry.index()), proposed.get(i));
                 return;
             }
         }
@@ -200,7 +203,8 @@ final class GroupHistory {
         upgradedNanos = execution.view().version() > view.version() ? cluster.world.now() : upgradedNanos;
         view = execution.view();
         // The entries that fire the remaining timers may have the ids of proposals that were never committed.
-        if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit) {
+        ApplicationCommand command = ApplicationCommand.decode(entry.payload());
+        if (command instanceof ApplicationCommand.Submit || command.execute() != null) {
             onExecuted(entry, execution.result());
         }
         for (HandlerCall call : execution.calls()) {
@@ -235,7 +239,8 @@ final class GroupHistory {
     /** A command was executed for the first time. It is the application's own if no client has proposed it. */
     void onExecuted(LogEntry entry, byte[] result) {
         Proposal proposal = appended.get(new EntryId(entry.term(), entry.index()));
-        if (proposal == null) {
+        if (proposal == null || group.hasSessions && result.length == 0) {
+            // A void entry is no outcome yet.
             return;
         }
         proposal.index = entry.index();
@@ -266,6 +271,7 @@ final class GroupHistory {
     }
 
     void onOutcome(Proposal proposal, ProposalOutcome outcome) {
+        proposed.remove(proposal);
         proposal.refused = outcome instanceof ProposalOutcome.Refused;
         checkExact(proposal);
         if (outcome instanceof ProposalOutcome.Committed committed) {

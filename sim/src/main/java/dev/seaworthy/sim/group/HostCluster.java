@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.sim.application.CodeRequirement;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.event.GroupEvent;
@@ -347,10 +348,13 @@ public final class HostCluster implements Cluster, ServedHosts {
      * A leader raises the version of its group. The remaining hosts are upgraded now, because a replica that is moved
      * to one of them would halt.
      */
-    void onUpgradeAppended(GroupGhost group, Configuration members, int version) {
+    void onUpgradeAppended(GroupGhost group, Configuration members, CodeRequirement required) {
         for (Member member : members.members()) {
             ReplicaMonitor replica = group.running(member);
-            if (replica != null && replica.application != null && replica.application.supportedVersion() < version) {
+            if (replica != null
+                    && replica.application != null
+                    && required.needsAllMembers()
+                    && !required.isMetBy(replica.application)) {
                 group.report(
                         "Capability",
                         "EARLY_UPGRADE",
@@ -359,7 +363,10 @@ public final class HostCluster implements Cluster, ServedHosts {
                         " runs the previous one");
             }
         }
-        if (members.members().stream().noneMatch(it -> host(it.nodeId()).runsPreviousCode)) {
+        boolean excludesPrevious = required.needsAllMembers()
+                ? members.members().stream().noneMatch(it -> host(it.nodeId()).runsPreviousCode)
+                : !subject.previousHasOutcomes();
+        if (excludesPrevious) {
             hosts.stream().filter(it -> it.runsPreviousCode).forEach(it -> world.after(0, it::upgradeNow));
         }
     }

@@ -19,6 +19,8 @@ import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.server.port.ServerObserver;
+import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.application.SimEvaluation;
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -93,11 +95,16 @@ final class HostProcess implements HostObserver {
         this.machine = machine;
         this.number = number;
         heardNanos = world.now();
+        SimEvaluation evaluation = new SimEvaluation(world, machine.id, number);
         applications = new RunningApplications(
                 cluster.answerBytesMax(),
                 cluster.eventBytesMax(),
                 groupId -> cluster.drill.hasBegun() ? new ServerObserver() {} : replicas.get(groupId),
-                world.machine(machine.id).clock()::epochMillis);
+                world.machine(machine.id).clock()::epochMillis,
+                (groupId, tasks) -> evaluation.portsOf(
+                        groupId,
+                        cluster.subject.application() instanceof ApplicationCode.Durable,
+                        task -> execute(host -> tasks.accept(task))));
         digests = DivergenceOracle.optionsOf(world, machine.id, number);
         workers = new SimWorkers(cluster, this, number);
         budget = new TurnBudget(cluster.spec, world.draws(RandomStream.PACE, machine.id, number));

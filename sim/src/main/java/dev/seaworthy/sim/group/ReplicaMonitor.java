@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.catalog.CatalogBatch;
@@ -27,6 +26,7 @@ import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.CodeRequirement;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.RecordedMachine;
 import dev.seaworthy.sim.application.StateDescription;
@@ -41,6 +41,7 @@ import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -262,10 +263,9 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
             if (!group.isCatalog()) {
                 group.history.onAppended(entry);
             }
-            if (application != null
-                    && entry.kind() == EntryKind.COMMAND
-                    && ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Upgrade upgrade) {
-                cluster.onUpgradeAppended(group, core().configuration(), upgrade.version());
+            if (application != null && entry.kind() == EntryKind.COMMAND) {
+                Optional.ofNullable(CodeRequirement.of(entry.payload()))
+                        .ifPresent(it -> cluster.onUpgradeAppended(group, core().configuration(), it));
             }
         }
     }
@@ -354,12 +354,17 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     /** The replica has answered a read of a client, from the state of this index. */
     void onReadServed(int client, long operation, long answeredIndex) {
-        oracles.readServed(node, client, operation, answeredIndex, group.durable != null);
+        oracles.readServed(node, client, operation, answeredIndex, answersOnWorkers());
+    }
+
+    /** If so, the replica may have applied more by the time of the answer. */
+    private boolean answersOnWorkers() {
+        return group.durable != null || application != null && application.evaluator() != null;
     }
 
     /** The same for a local read. */
     void onLocalReadServed(long minIndex, long answeredIndex) {
-        if (group.durable == null) {
+        if (!answersOnWorkers()) {
             StateDigest digest = state.digest();
             oracles.localReadServed(node, minIndex, answeredIndex, digest.high(), digest.low());
         } else {

@@ -60,7 +60,8 @@ final class TurnMonitor implements TurnObserver {
         process.machine.disk.blobs.lackDescriptorAfter(-1);
         replica = opened;
         conformance = new ProtocolConformanceOracles(group.oracles, options.core(), process.localNanos());
-        snapshotSchedule = new SnapshotScheduleOracle(options, node, () -> group.snapshotRequests[node], group);
+        snapshotSchedule = new SnapshotScheduleOracle(
+                options, node, () -> group.snapshotRequests[node] + (group.hasSwitchedAfterCommands() ? 1 : 0), group);
         trailingEntries = options.core().limits().trailingEntries();
         snapshotSchedule.restored(restoredBytes);
     }

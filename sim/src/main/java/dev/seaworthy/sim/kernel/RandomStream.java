@@ -59,9 +59,11 @@ public enum RandomStream {
     /** Which commands are corrupted, and how. */
     MALFORMED(28),
     /** The limits of an application, how long the jobs of its database take, and what a crash leaves of its files. */
-    DATABASE(32);
+    DATABASE(32),
+    /** The limits of evaluated calls, and how long their jobs take. */
+    EVALUATION(33);
 
-    static final int CODE_MAX = 32;
+    static final int CODE_MAX = 33;
 
     private final int code;
 

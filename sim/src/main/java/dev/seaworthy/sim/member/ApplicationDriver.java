@@ -7,9 +7,9 @@ import dev.seaworthy.engine.application.TimerTable;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.durable.DurableLimits;
 import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.application.CodeRequirement;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.ExecutionLog;
 import dev.seaworthy.sim.application.HandlerCall;
@@ -136,14 +136,12 @@ final class ApplicationDriver {
 
     private void onFirstExecution(Execution execution) {
         LogEntry entry = execution.entry();
-        if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit submit
-                && !cluster.malformedCommands.onCommitted(submit.sessionCommand())
-                && !execution.calls().isEmpty()) {
+        ApplicationCommand command = ApplicationCommand.decode(entry.payload());
+        boolean isMalformed = command instanceof ApplicationCommand.Submit submit
+                && cluster.malformedCommands.onCommitted(submit.sessionCommand());
+        if (!isMalformed && command.execute() != null && !execution.calls().isEmpty()) {
             new FirstExecutions(cluster, cluster.node(executingNode))
-                    .onSessionCommand(
-                            entry,
-                            (SessionCommand.Execute) SessionCommand.decode(submit.sessionCommand()),
-                            execution.result());
+                    .onSessionCommand(entry, command.execute(), execution.result());
         }
         for (HandlerCall call : execution.calls()) {
             if (call.timerId() != null) {
@@ -163,16 +161,16 @@ final class ApplicationDriver {
     /** A leader has appended an entry. If that raises the version, machines outside the cluster are upgraded, too. */
     void onLeaderAppended(SimNode leader, LogEntry appended) {
         LogEntry entry = commandOf(appended);
-        if (entry == null
-                || !(ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Upgrade upgrade)) {
+        CodeRequirement required = entry == null ? null : CodeRequirement.of(entry.payload());
+        if (required == null) {
             return;
         }
         for (SimNode node : cluster.nodes) {
             if (!node.application().runsPreviousCode()
-                    || node.application().hosted().supportedVersion() >= upgrade.version()) {
+                    || required.isMetBy(node.application().hosted())) {
                 continue;
             }
-            if (leader.configuration().contains(node.member())) {
+            if (leader.configuration().contains(node.member()) && required.needsAllMembers()) {
                 world.report(
                         "Capability",
                         "EARLY_UPGRADE",
@@ -247,9 +245,26 @@ final class ApplicationDriver {
     /** Called while the cluster is otherwise at rest. */
     boolean isAtRest() {
         return isOver(
-                nodes.stream().anyMatch(NodeApplication::hasCheckpoint),
-                "CHECKPOINT_LEFT",
-                "a checkpoint that no member needs has not been deleted");
+                        nodes.stream().anyMatch(NodeApplication::hasCheckpoint),
+                        "CHECKPOINT_LEFT",
+                        "a checkpoint that no member needs has not been deleted")
+                && isOver(
+                        cluster.nodes.stream().anyMatch(this::keepsCommands),
+                        "COMMANDS_LEFT",
+                        "a log has kept the commands from before the switch to outcomes");
+    }
+
+    /** Changed rules would run them again, here or on a new member. */
+    private boolean keepsCommands(SimNode node) {
+        long lastIndex = lastCommandBeforeSwitch();
+        return node.isUp()
+                && node.appliedIndex() >= lastIndex
+                && node.storage.durable().base() < lastIndex;
+    }
+
+    /** 0 unless the cluster has switched to outcomes after commands. */
+    long lastCommandBeforeSwitch() {
+        return log.view().hasOutcomes() ? log.view().outcomes().lastCommandIndex() : 0;
     }
 
     private boolean isOver(boolean isPending, String failure, String story) {

@@ -45,8 +45,14 @@ final class ApplicationServer implements ServerObserver {
                 null);
         // The calls of an application need no workers, passwords or URLs, and no leader is so old that it needs a
         // relay.
-        ServerPorts ports =
-                new ServerPorts(null, null, new SimCryptography(draws), url -> null, this, node.clock()::epochMillis);
+        ServerPorts ports = new ServerPorts(
+                null,
+                null,
+                new SimCryptography(draws),
+                url -> null,
+                this,
+                node.clock()::epochMillis,
+                node.application().evaluation(incarnation));
         CompositeStateMachine machine =
                 new CompositeStateMachine(records -> {}, node.application().hosted());
         core = new ServerCore(options, machine, ports, digests.apply(machine));

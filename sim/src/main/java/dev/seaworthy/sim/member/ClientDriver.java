@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.StampedCommand;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -148,10 +149,16 @@ final class ClientDriver implements ClientWorld {
         LogEntry entry = index < 1 || index > cluster.oracles.committedIndex()
                 ? null
                 : cluster.application.commandOf(cluster.oracles.committedEntry(index));
-        return entry != null
-                        && Arrays.equals(StampedCommand.decode(entry.payload()).command(), request.body())
-                ? entry.term()
-                : 0;
+        return entry != null && isFor(entry, request) ? entry.term() : 0;
+    }
+
+    /** An outcome, and a duplicate among outcomes, have only the numbers of their command. */
+    private boolean isFor(LogEntry entry, ClientRequest request) {
+        return cluster.application.log.view().hasOutcomes()
+                ? Arrays.equals(
+                        ApplicationCommand.decode(entry.payload()).identity(),
+                        ApplicationCommand.decode(request.body()).identity())
+                : Arrays.equals(StampedCommand.decode(entry.payload()).command(), request.body());
     }
 
     private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {
@@ -168,9 +175,9 @@ final class ClientDriver implements ClientWorld {
     private void answer(SimNode node, ClientRequest request, Pending pending, ReadOutcome outcome) {
         pending.outcome().answered();
         if (outcome instanceof ReadOutcome.Answered answered) {
-            // A database answers beside the replica. The specification and the history judge the index of its answer.
-            notifyServed(node, request, node.hasDatabase() ? node.appliedIndex() : answered.appliedIndex());
-            if (node.hasDatabase()
+            // A worker answers beside the replica. The specification and the history judge the index of its answer.
+            notifyServed(node, request, node.answersOnWorkers() ? node.appliedIndex() : answered.appliedIndex());
+            if (node.answersOnWorkers()
                     && answered.appliedIndex() < request.minIndex()
                     && request.kind() == ClientRequest.Kind.LOCAL_READ) {
                 world.report(

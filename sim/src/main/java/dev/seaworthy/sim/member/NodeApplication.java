@@ -5,8 +5,10 @@ import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.host.ApplyListener;
 import dev.seaworthy.engine.host.ExternalState;
+import dev.seaworthy.engine.host.ProposalInterceptor;
 import dev.seaworthy.engine.host.ProposalStamper;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
@@ -16,6 +18,7 @@ import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.RecordedMachine;
+import dev.seaworthy.sim.application.SimEvaluation;
 import dev.seaworthy.sim.application.StoppableExtension;
 import dev.seaworthy.sim.disk.StoredLog;
 import dev.seaworthy.sim.durable.DurableNode;
@@ -95,11 +98,20 @@ final class NodeApplication implements NodeHost {
         return hosted;
     }
 
+    /** The workers of the process that starts. */
+    EvaluationPorts evaluation(int incarnation) {
+        return new SimEvaluation(world, node.id, incarnation).portsOf(0, database != null, task -> {
+            task.run();
+            node.run();
+        });
+    }
+
     List<ReplicaExtension> stoppable(List<ReplicaExtension> extensions) {
         return extensions.stream()
                 .map(each -> each instanceof ExternalState
                                 || each instanceof ApplyListener
                                 || each instanceof ProposalStamper
+                                || each instanceof ProposalInterceptor
                         ? each
                         : new StoppableExtension(each, driver::isStopped))
                 .toList();

@@ -141,7 +141,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
             return Integer.MAX_VALUE;
         }
         // One after the first command, and one after the first timer, event or version.
-        return node.process().applicationServer == null ? 0 : 2;
+        int ofServer = node.process().applicationServer == null ? 0 : 2;
+        return ofServer + (cluster.application != null && cluster.application.lastCommandBeforeSwitch() > 0 ? 1 : 0);
     }
 
     /** The {@linkplain MessageIdentity identity} of the last message sent. */

@@ -140,7 +140,10 @@ final class NodeProcess {
             hosted = node.application().hosted();
             extensions = node.application()
                     .stoppable(ApplicationRuntime.extensions(
-                            node.application().hosted(), CommandPrefix.NONE, node.clock()::epochMillis));
+                            node.application().hosted(),
+                            CommandPrefix.NONE,
+                            node.clock()::epochMillis,
+                            node.application().evaluation(incarnation)));
             capabilities |= node.application().hosted().capabilities();
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);

@@ -87,6 +87,10 @@ final class SimNode implements Node {
         return application() != null && application().database != null;
     }
 
+    boolean answersOnWorkers() {
+        return hasDatabase() || application() != null && application().hosted().evaluator() != null;
+    }
+
     boolean isNewest() {
         return capabilities == Capabilities.ALL;
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
@@ -10,6 +11,9 @@ import java.util.Objects;
 public final class ApplicationScenarios {
     /** The beginning of the profile of a scenario for a user's state machine. */
     public static final String OF_USER = "own state machine";
+
+    /** The beginning of the profile of a scenario for the simulator's own typed service. */
+    public static final String OF_TYPED_SERVICE = "typed service";
 
     /** The files of real databases have 100 kB even with little data. */
     static final int USER_BLOCK_BYTES_MIN = 64 << 10;
@@ -25,6 +29,16 @@ public final class ApplicationScenarios {
         this.drawn = drawn;
         dice = new Dice(new KeyedRandom(drawn.seed()), Dice.Part.DATABASE_FAULTS);
         plan = FaultPlan.of(drawn, hazards);
+    }
+
+    /** Whether a scenario runs the simulator's own typed service. */
+    public static boolean isOfTypedService(Scenario scenario) {
+        return scenario.profile().startsWith(OF_TYPED_SERVICE);
+    }
+
+    /** Whether a scenario runs the key-value store. */
+    public static boolean isOfStore(Scenario scenario) {
+        return !isOfTypedService(scenario) && !scenario.profile().startsWith(OF_USER);
     }
 
     /** The scenario for a user's state machine. */
@@ -53,6 +67,28 @@ public final class ApplicationScenarios {
                 scenario.limits().entryBytesMax(),
                 scenario.profile(),
                 new ApplicationScenarios(scenario, Hazards.NONE).plan);
+    }
+
+    /** Changes the draft of a scenario so that it fits another state machine than the store, and returns it. */
+    public static RecordDraft<Scenario> withoutStore(RecordDraft<Scenario> draft, Scenario drawn, int clients) {
+        return draft.set("workload", drawn.workload().with(null, null, null))
+                .set("server", null)
+                .set("durable", null)
+                .set("sessions", usableSessions(drawn, clients))
+                // As in a server, an entry holds the largest command with its session.
+                .set("limits.entryBytesMax", HostOptions.DEFAULT.limits().entryBytesMax());
+    }
+
+    /** The client library opens sessions until one lasts for a command, so it would wait forever if none could. */
+    private static SessionLimits usableSessions(Scenario drawn, int clients) {
+        SessionLimits limits = drawn.sessions();
+        return limits == null
+                ? null
+                : new SessionLimits(
+                        Math.max(clients, limits.sessionsMax()),
+                        limits.outstandingMax(),
+                        limits.resultBytesMax(),
+                        Math.max(drawn.progressUnitNanos(), limits.sessionTtlNanos()));
     }
 
     /** The scenario for the store on disk. */

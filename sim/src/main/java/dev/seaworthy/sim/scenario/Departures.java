@@ -48,7 +48,7 @@ public final class Departures {
             departures.machine("n" + (i + 1), scenario.machines().get(i));
         }
         // Behind a server, only a user's state machine has the scenario's sessions.
-        if (scenario.effectiveServer() == null || scenario.profile().startsWith(ApplicationScenarios.OF_USER)) {
+        if (scenario.effectiveServer() == null || !ApplicationScenarios.isOfStore(scenario)) {
             departures.sessions(scenario.sessions());
         }
         if (scenario.effectiveServer() != null) {

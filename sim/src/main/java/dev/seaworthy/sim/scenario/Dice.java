@@ -53,7 +53,8 @@ final class Dice {
         LOST_FILES(56),
         COINCIDENCES(57),
         SLOW_LEADER(58),
-        DISASTER(59);
+        DISASTER(59),
+        TYPED_SERVICE(60);
 
         private final int code;
 

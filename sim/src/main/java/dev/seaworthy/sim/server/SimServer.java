@@ -4,6 +4,8 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.StateDigest;
@@ -87,7 +89,9 @@ public final class SimServer {
                 new SimCryptography(draws),
                 url -> url.startsWith(SCHEME) ? url.substring(SCHEME.length()) : null,
                 new Observer(),
-                () -> 0);
+                () -> 0,
+                // Its applications have no evaluator, so only a database uses these, with its own workers.
+                EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT));
         core = new ServerCore(options(incarnation), machine, ports, digests.apply(machine));
     }
 

@@ -1,14 +1,13 @@
 package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.OutsideTheWorld;
-import dev.seaworthy.engine.group.HostOptions;
-import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.Campaign;
 import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.kernel.RecordDraft;
+import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.RemovableParts;
@@ -118,12 +117,8 @@ record Settings(
         long heal = stormNanos == 0 ? drawn.healNanos() : Math.min(stormNanos, drawn.healNanos());
         RemovableParts.endAt(drawn, heal, draft);
         if (!store) {
-            draft.set("workload", drawn.workload().with(null, null, null));
-            draft.set("server", null).set("durable", null);
-            int clientCount = clients == 0 ? drawn.workload().clients() : clients;
-            draft.set("sessions", usableSessions(drawn, clientCount));
-            // As in a server, an entry holds the largest command with its session.
-            draft.set("limits.entryBytesMax", HostOptions.DEFAULT.limits().entryBytesMax());
+            ApplicationScenarios.withoutStore(
+                    draft, drawn, clients == 0 ? drawn.workload().clients() : clients);
         }
         if (clients != 0) {
             draft.set("workload.clients", clients).set("operations", null);
@@ -132,17 +127,5 @@ record Settings(
             draft.set("workload.operationsPerClient", callsPerClient).set("operations", null);
         }
         return (sessions ? draft : draft.set("sessions", null)).build();
-    }
-
-    /** The client library opens sessions until one lasts for a command, so it would wait forever if none could. */
-    private static SessionLimits usableSessions(Scenario drawn, int clients) {
-        SessionLimits limits = drawn.sessions();
-        return limits == null
-                ? null
-                : new SessionLimits(
-                        Math.max(clients, limits.sessionsMax()),
-                        limits.outstandingMax(),
-                        limits.resultBytesMax(),
-                        Math.max(drawn.progressUnitNanos(), limits.sessionTtlNanos()));
     }
 }

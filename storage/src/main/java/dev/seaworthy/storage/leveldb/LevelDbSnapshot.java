@@ -13,9 +13,8 @@ import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.Snapshot;
 
 /**
- * The contents of a store at one moment, read with verified checksums and without a cache. Each snapshot is for one
- * thread at a time, which need not be the store's. It must be closed before the store. Failed reads throw
- * {@link StoreException}.
+ * The contents of a store at one moment, read with verified checksums and without a cache. Thread-safe: closing waits
+ * for a read in progress. It must be closed before the store. Failed reads throw {@link StoreException}.
  */
 public final class LevelDbSnapshot implements AutoCloseable {
     private static final int PAGE_BYTES_MAX = 1 << 20;
@@ -35,7 +34,7 @@ public final class LevelDbSnapshot implements AutoCloseable {
     }
 
     /** The value of a key; null if there is none. */
-    public byte[] get(byte[] key) {
+    public synchronized byte[] get(byte[] key) {
         requireOpen();
         try {
             return db.get(key, options);
@@ -68,7 +67,7 @@ public final class LevelDbSnapshot implements AutoCloseable {
         });
     }
 
-    private List<Map.Entry<byte[], byte[]>> page(
+    private synchronized List<Map.Entry<byte[], byte[]>> page(
             byte[] key, int countMax, Function<DBIterator, Map.Entry<byte[], byte[]>> step) {
         requireOpen();
         List<Map.Entry<byte[], byte[]>> page = new ArrayList<>();
@@ -96,7 +95,7 @@ public final class LevelDbSnapshot implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         try {
             if (!closed) {
                 closed = true;

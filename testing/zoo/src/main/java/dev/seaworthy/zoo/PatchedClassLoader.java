@@ -25,6 +25,7 @@ public final class PatchedClassLoader extends ClassLoader {
             "dev.seaworthy.kv.",
             "dev.seaworthy.server.",
             "dev.seaworthy.retry.",
+            "dev.seaworthy.typed.",
             "dev.seaworthy.sim.");
     private static final List<String> SHARED =
             List.of(ScenarioRunner.class.getName(), ScenarioVerdict.class.getName(), RunSink.class.getName());

@@ -6,7 +6,7 @@ import java.util.Map;
 /** Where a checkout keeps the sources of each production module. */
 public final class SourceFolders {
     /** The modules whose sources a patch or a mutant may change. */
-    public static final List<String> PATCHABLE = List.of("engine", "storage", "kv", "server", "retry");
+    public static final List<String> PATCHABLE = List.of("engine", "storage", "kv", "server", "retry", "typed");
 
     private static final Map<String, String> NESTED = Map.of(
             "server", "server/core", "service", "server/service", "retry", "client/core", "client", "client/java");

@@ -52,6 +52,25 @@ public final class Decoder {
         }
     }
 
+    /** The string with which an array begins; empty if the bytes begin otherwise. Reads no further. */
+    public static String firstStringOf(byte[] bytes) {
+        // Names are nearly always plain ASCII, which needs no parser.
+        int end = 2;
+        while (end < bytes.length && bytes[end] > '"' && bytes[end] != '\\') {
+            end++;
+        }
+        if (end < bytes.length && bytes[0] == '[' && bytes[1] == '"' && bytes[end] == '"') {
+            return new String(bytes, 2, end - 2, StandardCharsets.US_ASCII);
+        }
+        try (JsonParser json = parserOf(bytes)) {
+            return json.nextToken() == JsonToken.START_ARRAY && json.nextToken() == JsonToken.VALUE_STRING
+                    ? json.getText()
+                    : "";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     /** What Jackson makes of invalid UTF-8 depends on its version, and on the names that it has seen before. */
     private static JsonParser parserOf(byte[] bytes) throws IOException {
         CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));

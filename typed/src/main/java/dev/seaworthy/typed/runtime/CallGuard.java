@@ -7,13 +7,20 @@ import java.util.function.Supplier;
  * one disk would otherwise make that replica differ.
  */
 final class CallGuard {
+    final CallControl control;
+
     /** Null after the call. */
     private Thread owner = Thread.currentThread();
 
     private volatile Throwable failure;
 
+    CallGuard(CallControl control) {
+        this.control = control;
+    }
+
     <T> T run(Supplier<T> operation) {
         try {
+            control.requireWanted();
             if (!Thread.currentThread().equals(owner)) {
                 throw new IllegalStateException("a transaction is valid only during its call, on its thread:"
                         + " do not keep it, and use no parallel stream");

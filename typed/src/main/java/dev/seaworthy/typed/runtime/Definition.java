@@ -6,6 +6,7 @@ import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -18,19 +19,32 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A service with its rules, tables and topics, checked. Immutable. */
+/** A service with its rules, tables and topics, checked. Thread-safe. */
 public final class Definition {
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
+
+    /** Above the time after which a database counts as hung, and below that for which a client waits. */
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
 
     final Contract contract;
     final Function<Transaction, ?> rules;
     final Schema schema;
     final String schemaText;
+    final Duration callTimeout;
+    final StuckCalls stuckCalls = new StuckCalls();
+    private final List<Declaration> others;
     private final Map<Declaration, TableFormat<?, ?>> tables = new LinkedHashMap<>();
     private final Map<Declaration, ValueFormat<?>> topics = new LinkedHashMap<>();
 
     /** @throws IllegalArgumentException if something is not supported */
     public Definition(Contract contract, Function<Transaction, ?> rules, List<Declaration> others) {
+        this(contract, rules, others, CALL_TIMEOUT);
+    }
+
+    private Definition(
+            Contract contract, Function<Transaction, ?> rules, List<Declaration> others, Duration callTimeout) {
+        this.others = others;
+        this.callTimeout = callTimeout;
         this.contract = contract;
         this.rules = rules;
         schema = new Schema(contract.version());
@@ -44,6 +58,11 @@ public final class Definition {
                 .sorted(Comparator.comparing(Declaration::name))
                 .forEach(this::declare);
         schemaText = schema.toString();
+    }
+
+    /** A copy with another timeout. */
+    public Definition withCallTimeout(Duration timeout) {
+        return new Definition(contract, rules, others, timeout);
     }
 
     public Contract contract() {

@@ -1,5 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
@@ -12,18 +14,22 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /** A service with its tables in LevelDB. The changes of a batch stay on the heap until it is committed. */
-public final class DiskMachine implements DurableStateMachine {
+public final class DiskMachine implements DurableStateMachine, EvaluatingHandler {
     private static final long BATCH_BYTES_MAX = 4 << 20;
 
     private final Dispatcher dispatcher;
     private final TableDatabase database;
+    private final DatabaseViews views;
+    private final Evaluator evaluator;
 
     /** What the open batch is based on. */
     private LevelDbSnapshot committed;
 
     private DiskMachine(Definition definition, TableDatabase database) {
-        dispatcher = new Dispatcher(definition, (execution, result) -> {});
+        dispatcher = new Dispatcher(definition, CallObserver.NONE);
         this.database = database;
+        views = new DatabaseViews(database);
+        evaluator = new ServiceEvaluator(dispatcher, views::viewFor, CallObserver.NONE);
         committed = database.snapshot();
     }
 
@@ -47,6 +53,16 @@ public final class DiskMachine implements DurableStateMachine {
     @Override
     public void onTimer(CommandContext context, String timerId) {
         dispatcher.onTimer(context, timerId);
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return evaluator;
+    }
+
+    @Override
+    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
+        return dispatcher.applyOutcome(context, outcome);
     }
 
     @Override
@@ -87,6 +103,7 @@ public final class DiskMachine implements DurableStateMachine {
         committed.close();
         committed = database.snapshot();
         dispatcher.continueFrom(State.of(committed));
+        views.releaseCancelled();
     }
 
     @Override
@@ -116,6 +133,7 @@ public final class DiskMachine implements DurableStateMachine {
 
     @Override
     public void close() {
+        views.close();
         committed.close();
         database.close();
     }

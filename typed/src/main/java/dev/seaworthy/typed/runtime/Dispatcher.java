@@ -6,21 +6,26 @@ import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
-import java.util.function.BiConsumer;
 
-/** Applies the commands and timers of one replica to its state. For one thread at a time, except {@link #query}. */
+/**
+ * Applies the entries of one replica to its state: outcomes, or the commands and timers of a cluster that has not
+ * switched to those. For one thread at a time, except {@link #query} and {@link #hasCommands}.
+ */
 final class Dispatcher {
     /** Time stands still while the leader's clock is behind, unless by more than this. */
     private static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
 
     final Definition definition;
     final SchemaGuard schemas;
-    private final BiConsumer<Execution, Execution.Result> observer;
+    private final CallObserver observer;
     private State state = State.EMPTY;
     private long changedBytes;
+    private volatile boolean hasCommands;
+    private volatile long schemaIndex;
 
-    Dispatcher(Definition definition, BiConsumer<Execution, Execution.Result> observer) {
+    Dispatcher(Definition definition, CallObserver observer) {
         this.definition = definition;
         this.observer = observer;
         schemas = new SchemaGuard(definition);
@@ -38,6 +43,31 @@ final class Dispatcher {
     void continueFrom(State stored) {
         state = stored;
         changedBytes = 0;
+        hasCommands = stored.position() > 0;
+    }
+
+    boolean hasCommands() {
+        return hasCommands;
+    }
+
+    long schemaIndex() {
+        return schemaIndex;
+    }
+
+    byte[] applyOutcome(CommandContext context, byte[] bytes) {
+        CallOutcome outcome = CallOutcome.decode(bytes);
+        State next = outcome.applyTo(state, context.index());
+        boolean changesSchema = outcome.changesSchema();
+        if (changesSchema || next.version() != state.version()) {
+            schemas.check(next);
+        }
+        schemaIndex = changesSchema ? context.index() : schemaIndex;
+        state = next;
+        hasCommands = true;
+        changedBytes +=
+                bytes.length + (long) Rows.OVERHEAD_BYTES * outcome.changes().size();
+        outcome.effects().forEach(it -> it.applyTo(context));
+        return Reply.withPosition(next.position(), outcome.reply());
     }
 
     byte[] apply(CommandContext context, byte[] command) {
@@ -49,14 +79,14 @@ final class Dispatcher {
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(state, e.getMessage());
         }
-        long term = context.stamp().map(LeaderStamp::term).orElse(0L);
-        if (isFirst && request.firstVersion() > state.version()) {
+        byte[] refusal = request.refusal(
+                isFirst, state, context.stamp().map(LeaderStamp::term).orElse(0L));
+        if (request.isEarly(isFirst, state)) {
             state = new State(state.rows(), 0, state.version(), state.epochMillis());
-            return Reply.ofRefusal(0, Reply.TOO_EARLY, "the cluster still has version " + state.version());
-        } else if (request.term() != Request.ANY_TERM && request.term() != term) {
-            return refusal(state, "it requires term " + request.term() + ", but the leader has term " + term);
         }
-        return execute(context, request.invocation(), new Digest()).reply();
+        return refusal != null
+                ? refusal
+                : execute(context, request.invocation(), new Digest()).reply();
     }
 
     /** The engine fires timers by cluster time, but the rules expect the wall clock to have passed the delay, too. */
@@ -71,15 +101,16 @@ final class Dispatcher {
                         definition.contract, ServiceMethod.Kind.TIMER, timer.request(), state.version())
                 .invocation();
         // Timers share an entry, in which one of them can fire again and again.
-        String refusal = execute(
+        Exception thrown = execute(
                         context, call, new Digest().add(key).add(state.rows().digest()))
-                .refusal();
-        if (refusal != null) {
+                .thrown();
+        if (thrown != null) {
             System.getLogger(Dispatcher.class.getName())
                     .log(
                             System.Logger.Level.ERROR,
                             "the timer " + call.method().name() + " at entry " + context.index() + " had no effect: "
-                                    + refusal);
+                                    + Failures.describe(thrown),
+                            thrown);
         }
     }
 
@@ -94,10 +125,16 @@ final class Dispatcher {
             schemas.check(next);
         }
         state = next;
+        hasCommands = true;
     }
 
     private static long timeFrom(long earliestMillis, CommandContext context) {
-        long ofLeader = context.stamp().map(LeaderStamp::epochMillis).orElse(earliestMillis);
+        return timeFrom(
+                earliestMillis, context.stamp().map(LeaderStamp::epochMillis).orElse(earliestMillis));
+    }
+
+    /** The time of a call, from the leader's clock and the time that the call should not precede. */
+    static long timeFrom(long earliestMillis, long ofLeader) {
         return earliestMillis - ofLeader > CLOCK_SKEW_MILLIS_MAX ? ofLeader : Math.max(earliestMillis, ofLeader);
     }
 
@@ -124,7 +161,7 @@ final class Dispatcher {
 
     private Execution.Result run(Execution execution) {
         Execution.Result result = execution.run(definition.rules);
-        observer.accept(execution, result);
+        observer.onAnswered(execution, result);
         return result;
     }
 

@@ -5,7 +5,9 @@ import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,10 +18,21 @@ import java.util.function.Function;
  */
 public record Execution(Definition definition, State state, StateDigest seed, Invocation invocation) {
     /**
+     * @param changes the rows that it has written, by key; null for one that it has removed
      * @param bytes about the memory that the changes take
-     * @param refusal the limit that was exceeded; null if none was
+     * @param thrown the business error, or the limit that was exceeded; null if the call has returned
      */
-    public record Result(State state, byte[] reply, List<Effect> effects, long bytes, String refusal) {
+    public record Result(
+            State state,
+            byte[] reply,
+            List<Effect> effects,
+            Map<byte[], byte[]> changes,
+            long bytes,
+            Exception thrown) {
+        static Result without(State state, byte[] reply, Exception thrown) {
+            return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown);
+        }
+
         /** When a timer is due after this call, and what it calls; empty if it is not scheduled. */
         public Optional<String> timer(String timerId) {
             return Optional.ofNullable(state.rows().get(TableFormat.TIMERS.encodeKey(timerId)))
@@ -29,43 +42,43 @@ public record Execution(Definition definition, State state, StateDigest seed, In
 
     /** @throws RuntimeException if the rules or the database have failed */
     public Result run(Function<Transaction, ?> rules) {
+        return run(rules, CallControl.NONE);
+    }
+
+    Result run(Function<Transaction, ?> rules, CallControl control) {
         try {
-            return runWithinLimits(rules);
+            return runWithinLimits(rules, control);
         } catch (LimitExceededException e) {
-            return new Result(
-                    state,
-                    Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()),
-                    List.of(),
-                    0,
-                    e.getMessage());
+            return Result.without(state, Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()), e);
         }
     }
 
-    private Result runWithinLimits(Function<Transaction, ?> rules) {
+    private Result runWithinLimits(Function<Transaction, ?> rules, CallControl control) {
         ServiceMethod method = invocation.method();
         // The answers of queries are not compared, so they need not wait for the cluster's version.
         int version = seed == null ? definition.contract.version() : state.version();
-        OpenTransaction transaction = new OpenTransaction(definition, state, seed);
+        OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
         Object result;
         try {
-            result = invocation.on(rules.apply(transaction));
+            result = invocation.on(method.isBuiltIn() ? new ParkedTimers(transaction) : rules.apply(transaction));
         } catch (Exception thrown) {
             transaction.guard.close();
             ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));
-            return new Result(state, Reply.ofError(state.position(), version, error, thrown), List.of(), 0, null);
+            return Result.without(state, Reply.ofError(state.position(), version, error, thrown), thrown);
         }
         transaction.guard.close();
         return new Result(
                 state.with(transaction.rows()),
                 Reply.ofResult(state.position(), version, method, result),
                 transaction.effects,
+                transaction.changes,
                 transaction.bytes(),
                 null);
     }
 
     /** Reads a state as a query does. */
     public <T> T read(State other, Function<Transaction, T> reader) {
-        OpenTransaction transaction = new OpenTransaction(definition, other, null);
+        OpenTransaction transaction = new OpenTransaction(definition, other, null, CallControl.NONE);
         T result = reader.apply(transaction);
         transaction.guard.close();
         return result;

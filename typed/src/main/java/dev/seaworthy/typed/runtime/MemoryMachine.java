@@ -1,5 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
@@ -8,19 +10,42 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.BiConsumer;
 
 /** A service with its tables on the heap. A snapshot takes constant time, because the state is immutable. */
-public final class MemoryMachine implements InMemoryStateMachine, Digested {
+public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHandler, Digested {
     private final Dispatcher dispatcher;
+    private final Evaluator evaluator;
 
     public MemoryMachine(Definition definition) {
-        this(definition, (execution, result) -> {});
+        this(definition, CallObserver.NONE);
     }
 
-    /** @param observer gets every call that the rules have answered */
-    public MemoryMachine(Definition definition, BiConsumer<Execution, Execution.Result> observer) {
+    /** @param observer gets the calls of {@link #apply}, {@link #onTimer} and {@link #query} */
+    public MemoryMachine(Definition definition, CallObserver observer) {
         dispatcher = new Dispatcher(definition, observer);
+        evaluator = evaluator(CallObserver.NONE);
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return evaluator;
+    }
+
+    /** An evaluator whose calls are observed. */
+    public Evaluator evaluator(CallObserver observer) {
+        return new ServiceEvaluator(
+                dispatcher,
+                control -> {
+                    // Captured on the replica's thread, so that no worker sees an entry half applied.
+                    State applied = dispatcher.state();
+                    return () -> applied;
+                },
+                observer);
+    }
+
+    @Override
+    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
+        return dispatcher.applyOutcome(context, outcome);
     }
 
     public Definition definition() {
@@ -77,6 +102,11 @@ public final class MemoryMachine implements InMemoryStateMachine, Digested {
     @Override
     public boolean sharesArrays() {
         return true;
+    }
+
+    /** The state after the last entry. */
+    public State state() {
+        return dispatcher.state();
     }
 
     /** All rows, for people. */

@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -25,8 +27,12 @@ import java.util.function.Supplier;
 final class OpenTransaction implements Transaction {
     private static final long BYTES_MAX = 64 << 20;
 
-    final CallGuard guard = new CallGuard();
+    final CallGuard guard;
     final List<Effect> effects = new ArrayList<>();
+
+    /** The rows that it has written, by key; null for one that it has removed. */
+    final SortedMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
+
     private final Definition definition;
     private final int version;
 
@@ -43,7 +49,8 @@ final class OpenTransaction implements Transaction {
     private byte[] lastKey;
     private byte[] lastValue;
 
-    OpenTransaction(Definition definition, State state, StateDigest seed) {
+    OpenTransaction(Definition definition, State state, StateDigest seed, CallControl control) {
+        guard = new CallGuard(control);
         this.definition = definition;
         this.seed = seed;
         epochMillis = state.epochMillis();
@@ -76,8 +83,11 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public long size(Table<?, ?> table) {
-        return guard.run(() ->
-                get(TableFormat.SIZES, definition.formatOf(table).table.name()).orElse(0L));
+        return guard.run(() -> count(definition.formatOf(table)));
+    }
+
+    long count(TableFormat<?, ?> format) {
+        return get(TableFormat.SIZES, format.table.name()).orElse(0L);
     }
 
     @Override
@@ -102,13 +112,16 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public <K> boolean remove(Table<K, ?> table, K key) {
-        return inCommand("remove", () -> {
-            boolean existed = write(definition.formatOf(table).encodeKey(key), null);
-            if (existed) {
-                add(TableFormat.SIZES, table.name(), -1);
-            }
-            return existed;
-        });
+        return inCommand("remove", () -> replace(definition.formatOf(table), key, null));
+    }
+
+    /** Writes an encoded row, or removes it if that is null. Returns whether it existed. */
+    <K> boolean replace(TableFormat<K, ?> format, K key, byte[] row) {
+        boolean existed = write(format.encodeKey(key), row);
+        if (existed != (row != null)) {
+            add(TableFormat.SIZES, format.table.name(), existed ? -1 : 1);
+        }
+        return existed;
     }
 
     @Override
@@ -126,17 +139,20 @@ final class OpenTransaction implements Transaction {
         if (!Arrays.equals(key, lastKey)) {
             lastValue = rows.get(key);
             lastKey = key;
+            guard.control.onRead(key, lastValue);
         }
         return lastValue;
     }
 
     /** Returns whether the row existed. */
-    private boolean write(byte[] key, byte[] value) {
+    boolean write(byte[] key, byte[] value) {
         byte[] previous = read(key);
         if (previous != null || value != null) {
             count(key.length + (value == null ? 0 : value.length));
             rows = rows.with(key, previous, value);
+            changes.put(key, value);
             lastValue = value;
+            guard.control.onProgress();
         }
         return previous != null;
     }
@@ -187,19 +203,25 @@ final class OpenTransaction implements Transaction {
                 throw new IllegalArgumentException(
                         invocation.method().name() + " is no command or timer of this service");
             }
-            byte[] request = new Request(invocation).encode(version).bytes();
-            write(
-                    TableFormat.TIMERS.encodeKey(timerId),
-                    PendingTimer.after(epochMillis, delay, request).encode());
-            return effects.add(new Effect.Schedule(timerId, delay));
+            return schedule(
+                    timerId, delay, new Request(invocation).encode(version).bytes());
         });
+    }
+
+    boolean schedule(String timerId, Duration delay, byte[] request) {
+        replace(TableFormat.PARKED, timerId, null);
+        write(
+                TableFormat.TIMERS.encodeKey(timerId),
+                PendingTimer.after(epochMillis, delay, request).encode());
+        return effects.add(new Effect.Schedule(timerId, delay));
     }
 
     @Override
     public boolean cancel(String timerId) {
-        return inCommand(
-                "cancel",
-                () -> write(TableFormat.TIMERS.encodeKey(timerId), null) && effects.add(new Effect.Cancel(timerId)));
+        return inCommand("cancel", () -> {
+            replace(TableFormat.PARKED, timerId, null);
+            return write(TableFormat.TIMERS.encodeKey(timerId), null) && effects.add(new Effect.Cancel(timerId));
+        });
     }
 
     @Override

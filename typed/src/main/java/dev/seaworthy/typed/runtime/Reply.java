@@ -10,6 +10,9 @@ import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * The answer to a {@link Request}: {@code [position,"status",content]}. A business error has its simple name as the
@@ -43,6 +46,23 @@ public record Reply(long position, String status, Object result, Exception failu
 
     static byte[] ofRefusal(long position, String status, String reason) {
         return encode(position, 1, status, TEXT, reason);
+    }
+
+    /** All of a reply that follows its position, which is not known when a call is evaluated. */
+    static byte[] withoutPosition(byte[] reply) {
+        int comma = 0;
+        while (reply[comma] != ',') {
+            comma++;
+        }
+        return Arrays.copyOfRange(reply, comma, reply.length);
+    }
+
+    static byte[] withPosition(long position, byte[] rest) {
+        byte[] start = ("[" + position).getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.allocate(start.length + rest.length)
+                .put(start)
+                .put(rest)
+                .array();
     }
 
     private static byte[] encode(long position, int version, String status, Codec codec, Object content) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,24 @@ public record Request(Invocation invocation, long term, int firstVersion) {
 
     public Request(Invocation invocation) {
         this(invocation, ANY_TERM, 0);
+    }
+
+    /** Whether it must not be the first command of a cluster that has not reached its version. */
+    boolean isEarly(boolean isFirst, State state) {
+        return isFirst && firstVersion > state.version();
+    }
+
+    /** The reply if a command must not run now; otherwise null. */
+    byte[] refusal(boolean isFirst, State state, long leaderTerm) {
+        if (isEarly(isFirst, state)) {
+            return Reply.ofRefusal(0, Reply.TOO_EARLY, "the cluster still has version " + state.version());
+        }
+        return term == ANY_TERM || term == leaderTerm
+                ? null
+                : Reply.ofRefusal(
+                        state.position(),
+                        Reply.REFUSED,
+                        "it requires term " + term + ", but the leader has term " + leaderTerm);
     }
 
     /** As a client sends it. Throws {@link IllegalArgumentException} if it cannot. */
@@ -64,7 +83,7 @@ public record Request(Invocation invocation, long term, int firstVersion) {
     }
 
     /** @param kind the only one that is known; a timer may also be a command */
-    static Request decode(Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version) {
+    public static Request decode(Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version) {
         return Decoder.decode("the request", bytes, version, in -> {
             in.expect(JsonToken.START_ARRAY, FORM);
             ServiceMethod method = contract.methods()

@@ -7,7 +7,7 @@ public final class RulesFailedException extends RuntimeException {
     private final transient Invocation invocation;
 
     RulesFailedException(Invocation invocation, Exception thrown) {
-        super(invocation.method().name() + " threw " + thrown, thrown);
+        super(invocation.method().name() + " threw " + Failures.describe(thrown), thrown);
         this.invocation = invocation;
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * leader's stamp: if each replica stored its own, changed code that replays the log would agree with itself.
  */
 final class SchemaGuard {
-    private static final byte[] KEY = TableFormat.SCHEMA.encodeKey("");
+    static final byte[] KEY = TableFormat.SCHEMA.encodeKey("");
 
     private final Definition definition;
 
@@ -28,14 +28,25 @@ final class SchemaGuard {
         return currentVersion == clusterVersion ? "" : definition.schemaText;
     }
 
-    /** Stores a leader's schema, unless it conflicts: an incompatible member can lead before it has applied its log. */
-    Rows adopt(State state, String offered) {
-        boolean conflicts = storedIn(state)
-                .flatMap(it -> Schema.parse(offered).conflictWith(Schema.parse(it), state.version()))
+    /**
+     * The row for a leader's schema; empty if the state has it, or if it conflicts: an incompatible member can lead
+     * before it has applied its log.
+     */
+    Optional<byte[]> rowToAdopt(State state, String offered) {
+        boolean stays = storedIn(state)
+                .filter(it -> it.equals(offered)
+                        || Schema.parse(offered)
+                                .conflictWith(Schema.parse(it), state.version())
+                                .isPresent())
                 .isPresent();
-        return conflicts
-                ? state.rows()
-                : state.rows().with(KEY, state.rows().get(KEY), TableFormat.SCHEMA.values.encode(offered, 1));
+        return stays ? Optional.empty() : Optional.of(TableFormat.SCHEMA.values.encode(offered, 1));
+    }
+
+    /** Stores that row. */
+    Rows adopt(State state, String offered) {
+        return rowToAdopt(state, offered)
+                .map(row -> state.rows().with(KEY, state.rows().get(KEY), row))
+                .orElse(state.rows());
     }
 
     /** @throws IncompatibleStateException if this code must not use the state */

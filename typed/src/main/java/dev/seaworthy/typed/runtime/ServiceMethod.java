@@ -71,6 +71,19 @@ public record ServiceMethod(
         return method.getName();
     }
 
+    /** Whether it is one of the {@link TimerAdministration}, and not the user's. */
+    public boolean isBuiltIn() {
+        return method.getDeclaringClass() == TimerAdministration.class;
+    }
+
+    /** Whether an exception reaches the caller only through a clause such as {@code throws RuntimeException}. */
+    public boolean isUnforeseen(Exception thrown) {
+        return errorOf(thrown)
+                .map(ErrorType::type)
+                .filter(it -> it.isAssignableFrom(RuntimeException.class) && it != thrown.getClass())
+                .isPresent();
+    }
+
     /** The most specific business error that an exception is. */
     Optional<ErrorType> errorOf(Exception thrown) {
         return errors.values().stream()

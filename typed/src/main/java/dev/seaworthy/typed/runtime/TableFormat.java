@@ -19,6 +19,9 @@ final class TableFormat<K, V> {
     /** Each value is a {@link PendingTimer}. */
     static final TableFormat<String, String> TIMERS = own("#timers", String.class);
 
+    /** See {@link ParkedTimers}. */
+    static final TableFormat<String, String> PARKED = own("#parked", String.class);
+
     final Table<K, V> table;
     final byte[] prefix;
     final ValueFormat<V> values;

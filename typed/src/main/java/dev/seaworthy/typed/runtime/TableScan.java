@@ -94,7 +94,9 @@ record TableScan<K, V>(Source<K, V> source, byte[] lower, byte[] upper, boolean 
                     @Override
                     public boolean tryAdvance(Consumer<? super T> action) {
                         Optional<T> next = source.guard()
-                                .run(() -> Optional.ofNullable(cursor.next()).map(decode));
+                                .run(() -> Optional.ofNullable(
+                                                source.guard().control.onScanned(cursor.next()))
+                                        .map(decode));
                         next.ifPresent(action);
                         return next.isPresent();
                     }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.ApplicationGroup;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.application.RetentionBudget;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.machine.LeadershipListener;
@@ -16,11 +17,18 @@ import java.util.function.LongSupplier;
 
 /** The applications of a host's running replicas, by group. Used on the host's thread. */
 public final class RunningApplications {
+    /** Gives a replica what it needs to evaluate calls. */
+    public interface Evaluation {
+        /** @param tasks runs a task, and the replica after it; to be called on the host's thread */
+        EvaluationPorts portsOf(long groupId, Consumer<Runnable> tasks);
+    }
+
     private final TreeMap<Long, HostedApplication> byGroup = new TreeMap<>();
     private final TreeMap<Long, GroupSubscriptions> subscriptions = new TreeMap<>();
     private final List<RetentionBudget> budgets = new ArrayList<>();
     private final LongFunction<LeadershipListener> leadership;
     private final LongSupplier epochMillis;
+    private final Evaluation evaluation;
     private Consumer<HostedApplication> closeListener = closed -> {};
 
     /**
@@ -35,7 +43,9 @@ public final class RunningApplications {
             long answerBytesMax,
             long eventBytesMax,
             LongFunction<LeadershipListener> leadership,
-            LongSupplier epochMillis) {
+            LongSupplier epochMillis,
+            Evaluation evaluation) {
+        this.evaluation = evaluation;
         budgets.add(RetentionBudget.ofAnswers(answerBytesMax));
         budgets.addAll(RetentionBudget.ofEvents(eventBytesMax));
         this.leadership = leadership;
@@ -57,7 +67,13 @@ public final class RunningApplications {
         budgets.forEach(budget -> extensions.add(budget.track(application, tasks)));
         extensions.add(waiting);
         extensions.add(new LeadershipTracker(leadership.apply(groupId)));
-        return new ApplicationGroup(application, extensions, epochMillis, () -> {
+        EvaluationPorts ports = evaluation.portsOf(groupId, task -> {
+            // A call may return long after its replica has ended.
+            if (application.equals(byGroup.get(groupId))) {
+                tasks.accept(task);
+            }
+        });
+        return new ApplicationGroup(application, extensions, epochMillis, ports, () -> {
             subscriptions.remove(groupId, waiting);
             byGroup.remove(groupId, application);
             closeListener.accept(application);

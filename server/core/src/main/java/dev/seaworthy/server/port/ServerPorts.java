@@ -1,5 +1,6 @@
 package dev.seaworthy.server.port;
 
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -8,6 +9,7 @@ import java.util.function.UnaryOperator;
  *
  * @param parseUrl returns the {@code host:port} of a member's URL in a canonical form, or null if the URL is invalid
  * @param epochMillis the wall clock, only for the stamps of an application
+ * @param evaluation null if there is no application
  */
 public record ServerPorts(
         Workers workers,
@@ -15,4 +17,5 @@ public record ServerPorts(
         Cryptography cryptography,
         UnaryOperator<String> parseUrl,
         ServerObserver observer,
-        LongSupplier epochMillis) {}
+        LongSupplier epochMillis,
+        EvaluationPorts evaluation) {}

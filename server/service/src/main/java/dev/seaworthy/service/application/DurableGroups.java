@@ -63,13 +63,13 @@ public final class DurableGroups implements GroupApplication.Factory {
     private static final Logger LOG = LoggerFactory.getLogger(DurableGroups.class);
 
     /** For writes, for queries and for files. These wait for the disk, so even a small machine gains from several. */
-    private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
+    static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
     /** For checkpoints, and for transfers. */
     private static final int BACKGROUND_THREADS = 2;
 
     /** For each pool, including the threads that are blocked. */
-    private static final int THREADS_MAX = Math.max(1_024, THREADS);
+    static final int THREADS_MAX = Math.max(1_024, THREADS);
 
     /** A job that takes longer no longer counts towards the threads of its pool. */
     static final Duration BLOCKED = Duration.ofMillis(100);

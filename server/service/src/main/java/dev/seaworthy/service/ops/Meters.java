@@ -133,7 +133,8 @@ public final class Meters {
                 .register(registry);
     }
 
-    Counter counter(String name, String help, String... labels) {
+    /** Adds a counter with labels. */
+    public Counter counter(String name, String help, String... labels) {
         return Counter.builder()
                 .name(name)
                 .help(help)

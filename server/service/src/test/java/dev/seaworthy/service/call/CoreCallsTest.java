@@ -62,7 +62,7 @@ class CoreCallsTest {
                 new ServerOptions(
                         1, 1, limits, new TreeMap<>(), new TreeMap<>(), ServerOptions.Advertised.DEFAULT, false, null),
                 new CompositeStateMachine(records -> {}),
-                new ServerPorts(null, null, null, url -> url, new ServerObserver() {}, () -> 0),
+                new ServerPorts(null, null, null, url -> url, new ServerObserver() {}, () -> 0, null),
                 Optional.empty());
         channel = new ServiceChannel(core);
         calls = new CoreCalls(core, channel, HAND_OFF_BYTES, () -> Runnable::run);

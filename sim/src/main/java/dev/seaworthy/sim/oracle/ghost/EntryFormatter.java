@@ -27,6 +27,11 @@ public final class EntryFormatter {
         if (entry.kind() != EntryKind.COMMAND) {
             return "an entry without a command";
         }
+        if (ApplicationCommand.decode(withoutPrefix(entry).command()) instanceof ApplicationCommand.Outcome outcome) {
+            return outcome.isPart()
+                    ? "a part of an outcome"
+                    : "the outcome of " + (outcome.timerId() == null ? "a command" : "the timer " + outcome.timerId());
+        }
         try {
             SessionCommand command = SessionCommand.decode(
                     ApplicationCommand.decode(withoutPrefix(entry).command()) instanceof ApplicationCommand.Submit it

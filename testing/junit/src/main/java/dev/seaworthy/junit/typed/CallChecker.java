@@ -1,36 +1,42 @@
 package dev.seaworthy.junit.typed;
 
+import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.ViolationException;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.runtime.CallObserver;
 import dev.seaworthy.typed.runtime.Effect;
 import dev.seaworthy.typed.runtime.Execution;
+import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.Reply;
 import dev.seaworthy.typed.runtime.RulesFailedException;
 import dev.seaworthy.typed.runtime.ServiceMethod;
+import dev.seaworthy.typed.store.State;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Checks the calls of one replica, from its first command on. Not thread safe. */
-final class CallChecker implements BiConsumer<Execution, Execution.Result> {
+final class CallChecker implements CallObserver {
     private final Checks checks;
     private final Consumer<String> onSuccess;
 
-    /** Null if there is none. */
-    private final Object specification;
+    private final Consumer<String> warnings;
+
+    /** Null if there is none, or if it no longer applies. */
+    private Object specification;
 
     /** That of the specification's current call. */
     private Transaction transaction;
 
     /** @param onSuccess gets the name of each method that returns */
-    CallChecker(Checks checks, Consumer<String> onSuccess) {
+    CallChecker(Checks checks, Consumer<String> onSuccess, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.checks = checks;
         this.onSuccess = onSuccess;
         specification = checks.specification() == null
@@ -49,8 +55,46 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
         }
     }
 
+    /** The violation for rules that have thrown something unforeseen. */
+    static ViolationException bug(Invocation call, Throwable thrown) {
+        return new ViolationException(
+                MonitoredMachine.ANSWERS,
+                "THREW",
+                CallFormatter.format(call) + " threw " + Stacks.describe(thrown)
+                        + (thrown instanceof UnsupportedOperationException
+                                ? ". A collection that was read is unmodifiable: change a copy, and put that"
+                                : ". If that is a business error, declare it in the interface,"
+                                        + " or throw RejectedException"),
+                thrown);
+    }
+
+    /** Production contains these failures, but the test must still find them. */
     @Override
-    public void accept(Execution execution, Execution.Result result) {
+    public void onFailed(Invocation call, CallFailure failure, boolean isAnswered) {
+        boolean isTimer = failure.timerId() != null;
+        if (failure.cause() == CallFailure.Cause.REJECTED) {
+            warnings.accept("a timer's call of " + failure.method() + " has thrown a business error, so the timer is"
+                    + " logged and parked: if there is nothing to do, return instead");
+        } else if (failure.thrown() != null
+                && (!isAnswered || isTimer && failure.cause() == CallFailure.Cause.EXCEPTION)) {
+            throw bug(call, failure.thrown());
+        }
+    }
+
+    /**
+     * The earlier code has done something else than the newest would have. That is a correction, after which the
+     * specification no longer knows the state.
+     */
+    void onCorrected(Execution execution, State actual) {
+        specification = null;
+        warnings.accept(execution.invocation().method().name() + " behaves differently in the earlier code, at the same"
+                + " version. That is safe only if the cluster has switched to outcomes; test one of release 0.5.0 with"
+                + " replicatingCommands(). The specification is not compared after such a call");
+        checks.invariants().forEach(it -> check(it, execution, actual));
+    }
+
+    @Override
+    public void onAnswered(Execution execution, Execution.Result result) {
         ServiceMethod method = execution.invocation().method();
         Reply actual = Reply.decode(method, result.reply());
         if (actual.failure() instanceof CallFailedException refusal) {
@@ -66,14 +110,14 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
             compare(execution, result, actual);
         }
         if (actual.failure() == null && method.kind() != ServiceMethod.Kind.QUERY) {
-            checks.invariants().forEach(it -> check(it, execution, result));
+            checks.invariants().forEach(it -> check(it, execution, result.state()));
         }
     }
 
-    private static void check(Checks.Invariant invariant, Execution execution, Execution.Result result) {
+    private static void check(Checks.Invariant invariant, Execution execution, State state) {
         Throwable cause = null;
         try {
-            if (execution.read(result.state(), invariant.holds()::test)) {
+            if (execution.read(state, invariant.holds()::test)) {
                 return;
             }
         } catch (RuntimeException | AssertionError e) {
@@ -84,8 +128,7 @@ final class CallChecker implements BiConsumer<Execution, Execution.Result> {
                 invariant.name(),
                 "'" + invariant.name() + "' does not hold after " + CallFormatter.format(execution.invocation())
                         + (cause == null ? "" : ": " + Stacks.describe(cause)) + ". The state is: "
-                        + CallFormatter.abbreviate(
-                                execution.definition().dump(result.state().rows())),
+                        + CallFormatter.abbreviate(execution.definition().dump(state.rows())),
                 cause);
     }
 

@@ -1,17 +1,18 @@
 package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.CompleteDigest;
-import dev.seaworthy.sim.application.MonitoredMachine;
-import dev.seaworthy.sim.application.ViolationException;
-import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.sim.application.ForwardingEvaluator;
+import dev.seaworthy.typed.runtime.CallObserver;
 import dev.seaworthy.typed.runtime.Definition;
-import dev.seaworthy.typed.runtime.Execution;
 import dev.seaworthy.typed.runtime.MemoryMachine;
 import dev.seaworthy.typed.runtime.RulesFailedException;
 import java.io.ByteArrayInputStream;
@@ -23,18 +24,33 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A service whose calls are checked. A specification has no snapshots, so with one, a snapshot also has all commands
- * and timers, and a replica that restores it repeats them. Not thread safe.
+ * A service whose calls are checked.
+ *
+ * <p>A specification must see only committed calls. Each outcome therefore carries its {@link EvaluatedCall}, which
+ * every replica repeats and checks when it applies it. That also finds rules that are not deterministic.
+ *
+ * <p>A specification has no snapshots, so with one, a snapshot also has all entries, and a replica that restores it
+ * repeats them. Not thread safe.
  */
-final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
-    private final Supplier<BiConsumer<Execution, Execution.Result>> checkers;
+final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, CompleteDigest {
+    /** The kinds of entries in the history. */
+    private static final int COMMAND = 0;
+
+    private static final int TIMER = 1;
+    private static final int OUTCOME = 2;
+
+    /** Null for the code before an upgrade, which is not checked. */
+    private final Supplier<CallChecker> checkers;
+
     private final boolean keepsHistory;
+    private final boolean hasOutcomes;
     private final ByteArrayOutputStream history = new ByteArrayOutputStream();
     private MemoryMachine machine;
+    private CallChecker checker;
 
     /** The context of a repeated call, whose timers and events the engine already has. */
     private record Repetition(long index, long timeNanos, int clusterVersion, Optional<LeaderStamp> stamp)
@@ -54,22 +70,59 @@ final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
         public void publish(String topic, byte[] payload) {}
     }
 
-    CheckedMachine(
-            Definition definition, Supplier<BiConsumer<Execution, Execution.Result>> checkers, boolean keepsHistory) {
+    CheckedMachine(Definition definition, Supplier<CallChecker> checkers, boolean keepsHistory, boolean hasOutcomes) {
+        this.hasOutcomes = hasOutcomes;
         this.checkers = checkers;
         this.keepsHistory = keepsHistory;
-        machine = new MemoryMachine(definition, checkers.get());
+        reset(definition);
+    }
+
+    private void reset(Definition definition) {
+        checker = checkers == null ? null : checkers.get();
+        machine = new MemoryMachine(definition, checker == null ? CallObserver.NONE : checker);
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        return !hasOutcomes
+                ? null
+                : new ForwardingEvaluator(machine.evaluator()) {
+                    @Override
+                    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+                        return EvaluatedCall.recording(super.begin(basis, failures), basis, checker == null);
+                    }
+
+                    /** The specification cannot wait for a worker, because it changes with the next entry. */
+                    @Override
+                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                        byte[] answer = query(query);
+                        return queryOf(() -> answer);
+                    }
+                };
+    }
+
+    @Override
+    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws IOException {
+        remember(context, OUTCOME, out -> Encodable.writeBytes(out, outcome));
+        EvaluatedCall call = EvaluatedCall.decode(outcome);
+        if (checker == null) {
+            return machine.applyOutcome(context, timerId, call.outcome());
+        }
+        EvaluatedCall.Repetition repeated = call.repeatOn(machine);
+        byte[] reply = machine.applyOutcome(context, timerId, call.outcome());
+        repeated.check(checker, machine.state());
+        return reply;
     }
 
     @Override
     public byte[] apply(CommandContext context, byte[] command) throws IOException {
-        remember(context, false, out -> Encodable.writeBytes(out, command));
+        remember(context, COMMAND, out -> Encodable.writeBytes(out, command));
         return explained(() -> machine.apply(context, command));
     }
 
     @Override
     public void onTimer(CommandContext context, String timerId) throws IOException {
-        remember(context, true, out -> Encodable.writeString(out, timerId));
+        remember(context, TIMER, out -> Encodable.writeString(out, timerId));
         explained(() -> {
             machine.onTimer(context, timerId);
             return null;
@@ -80,19 +133,11 @@ final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
         try {
             return call.get();
         } catch (RulesFailedException e) {
-            throw new ViolationException(
-                    MonitoredMachine.ANSWERS,
-                    "THREW",
-                    CallFormatter.format(e.invocation()) + " threw " + Stacks.describe(e.getCause())
-                            + (e.getCause() instanceof UnsupportedOperationException
-                                    ? ". A collection that was read is unmodifiable: change a copy, and put that"
-                                    : ". If that is a business error, declare it in the interface,"
-                                            + " or throw RejectedException"),
-                    e.getCause());
+            throw CallChecker.bug(e.invocation(), e.getCause());
         }
     }
 
-    private void remember(CommandContext context, boolean isTimer, Encodable call) throws IOException {
+    private void remember(CommandContext context, int kind, Encodable call) throws IOException {
         DataOutputStream out = new DataOutputStream(keepsHistory ? history : OutputStream.nullOutputStream());
         out.writeLong(context.index());
         out.writeLong(context.timeNanos());
@@ -103,7 +148,7 @@ final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
             out.writeLong(context.stamp().get().epochMillis());
             Encodable.writeString(out, context.stamp().get().schema());
         }
-        out.writeBoolean(isTimer);
+        out.writeByte(kind);
         call.writeTo(out);
     }
 
@@ -116,10 +161,10 @@ final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
                     in.readBoolean()
                             ? Optional.of(new LeaderStamp(in.readLong(), in.readLong(), Encodable.readString(in)))
                             : Optional.empty());
-            if (in.readBoolean()) {
-                onTimer(context, Encodable.readString(in));
-            } else {
-                apply(context, Encodable.readBytes(in));
+            switch (in.readByte()) {
+                case TIMER -> onTimer(context, Encodable.readString(in));
+                case OUTCOME -> applyOutcome(context, null, Encodable.readBytes(in));
+                default -> apply(context, Encodable.readBytes(in));
             }
         }
     }
@@ -136,7 +181,7 @@ final class CheckedMachine implements InMemoryStateMachine, CompleteDigest {
 
     @Override
     public void restore(InputStream in) throws IOException {
-        machine = new MemoryMachine(machine.definition(), checkers.get());
+        reset(machine.definition());
         history.reset();
         repeat(new DataInputStream(new ByteArrayInputStream(Encodable.readBytes(new DataInputStream(in)))));
         machine.restore(in);

@@ -11,7 +11,13 @@ import java.util.function.Predicate;
  * @param specification null if there is none
  * @param readsCode whether the {@link CodeCheck} runs
  * @param isStrict whether warnings fail the simulation
+ * @param hasOutcomes false if every replica runs every command
  */
-record Checks(List<Invariant> invariants, Function<Transaction, ?> specification, boolean readsCode, boolean isStrict) {
+record Checks(
+        List<Invariant> invariants,
+        Function<Transaction, ?> specification,
+        boolean readsCode,
+        boolean isStrict,
+        boolean hasOutcomes) {
     record Invariant(String name, Predicate<Transaction> holds) {}
 }

@@ -179,6 +179,6 @@ final class ExtremeArguments {
     }
 
     private CheckedMachine newMachine() {
-        return new CheckedMachine(definition, () -> (execution, result) -> {}, false);
+        return new CheckedMachine(definition, null, false, false);
     }
 }

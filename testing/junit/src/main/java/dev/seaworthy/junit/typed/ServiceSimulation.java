@@ -71,7 +71,7 @@ public final class ServiceSimulation<S> {
 
     /** Simulates a service, with its tables in memory. */
     public static <S> ServiceSimulation<S> of(Service<S> service) {
-        return new ServiceSimulation<>(service, List.of(), new Checks(List.of(), null, true, false), null);
+        return new ServiceSimulation<>(service, List.of(), new Checks(List.of(), null, true, false, true), null);
     }
 
     /** Adds a script. Clients choose among all with equal probability. */
@@ -90,7 +90,8 @@ public final class ServiceSimulation<S> {
         List<Checks.Invariant> all = Stream.concat(
                         checks.invariants().stream(), Stream.of(new Checks.Invariant(name, holds)))
                 .toList();
-        return with(new Checks(all, checks.specification(), checks.readsCode(), checks.isStrict()));
+        return with(
+                new Checks(all, checks.specification(), checks.readsCode(), checks.isStrict(), checks.hasOutcomes()));
     }
 
     /**
@@ -108,20 +109,33 @@ public final class ServiceSimulation<S> {
      * cancels or publishes there.
      */
     public ServiceSimulation<S> specification(Function<Transaction, ? extends S> instances) {
-        return with(new Checks(checks.invariants(), instances, checks.readsCode(), checks.isStrict()));
+        return with(new Checks(
+                checks.invariants(), instances, checks.readsCode(), checks.isStrict(), checks.hasOutcomes()));
     }
 
     /**
-     * Makes every run a rolling upgrade from an earlier definition, which may have other classes. Until the cluster's
-     * version rises, both must do the same.
+     * Makes every run a rolling upgrade from an earlier definition, which may have other classes. Calls run in the code
+     * of whichever replica leads, so the invariants must hold for both. If the two behave differently at one version,
+     * that is a warning, and the specification is not compared for the rest of the run.
      */
     public ServiceSimulation<S> upgradingFrom(Service<?> earlier) {
         return new ServiceSimulation<>(service, scripts, checks, Objects.requireNonNull(earlier, "earlier"));
     }
 
+    /**
+     * Simulates a cluster of release 0.5.0 that has not switched to outcomes, in which every replica runs every
+     * command. During an {@linkplain #upgradingFrom upgrade}, both definitions must then do the same until the version
+     * rises.
+     */
+    public ServiceSimulation<S> replicatingCommands() {
+        return with(
+                new Checks(checks.invariants(), checks.specification(), checks.readsCode(), checks.isStrict(), false));
+    }
+
     /** Allows the rules to call clocks, random numbers, settings, files and the network, for example for logging. */
     public ServiceSimulation<S> withoutCodeCheck() {
-        return with(new Checks(checks.invariants(), checks.specification(), false, checks.isStrict()));
+        return with(new Checks(
+                checks.invariants(), checks.specification(), false, checks.isStrict(), checks.hasOutcomes()));
     }
 
     /**
@@ -130,7 +144,8 @@ public final class ServiceSimulation<S> {
      * seeds throws an {@link AssertionError} that lists them. Later releases may add warnings.
      */
     public ServiceSimulation<S> strict() {
-        return with(new Checks(checks.invariants(), checks.specification(), checks.readsCode(), true));
+        return with(new Checks(
+                checks.invariants(), checks.specification(), checks.readsCode(), true, checks.hasOutcomes()));
     }
 
     private ServiceSimulation<S> with(Checks other) {
@@ -181,12 +196,14 @@ public final class ServiceSimulation<S> {
 
     private CheckedMachine newMachine() {
         return new CheckedMachine(
-                definitionOf(service), () -> new CallChecker(checks, succeeded::add), checks.specification() != null);
+                definitionOf(service),
+                () -> new CallChecker(checks, succeeded::add, findings),
+                checks.specification() != null,
+                checks.hasOutcomes());
     }
 
     private CheckedMachine previousMachine() {
-        return new CheckedMachine(
-                definitionOf(previous), () -> (execution, result) -> {}, checks.specification() != null);
+        return new CheckedMachine(definitionOf(previous), null, checks.specification() != null, checks.hasOutcomes());
     }
 
     private static Definition definitionOf(Service<?> service) {

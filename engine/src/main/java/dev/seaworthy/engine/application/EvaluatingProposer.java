@@ -1,0 +1,346 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.core.Admission;
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.evaluation.EvaluationJob;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.EvaluationProbe;
+import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ProposalInterceptor;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.session.RetainedAnswers;
+import dev.seaworthy.engine.session.StateDigest;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Turns a leader's commands and timers into outcomes, so that only the leader runs the user's code, and only once.
+ *
+ * <p>Proposals wait in a queue until the leader has applied all entries of earlier terms. One {@link EvaluationJob} at
+ * a time evaluates some of them, on the applied state and the outcomes that are in the log but not applied yet. It then
+ * drops its state, so nothing is ever undone. The {@link OutcomeAppender} puts the outcomes into the log.
+ *
+ * <ul>
+ *   <li>Only the log decides about sessions. The leader merely predicts that a command is a duplicate, and logs it
+ *       without an outcome. If any prediction is wrong, entries are void and their calls are evaluated again.
+ *   <li>Failures and rejections are logged like other outcomes, because they may rest on uncommitted state, and another
+ *       attempt must get the same answer.
+ *   <li>A call whose outcome is not in the log when the term ends is refused as not executed.
+ * </ul>
+ *
+ * <p>Until the cluster has switched to outcomes, commands are appended as they are. Used on the replica's thread.
+ */
+final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor {
+    private final HostedApplication application;
+    private final CommandPrefix prefix;
+    private final EvaluationPorts ports;
+    private final VersionNegotiator versions;
+    private final CommandStamper stamper;
+    private ExtensionHost host;
+
+    /** Null unless this replica leads and has had a proposal in its term. */
+    private Leadership leadership;
+
+    private long evaluations;
+
+    EvaluatingProposer(
+            HostedApplication application,
+            CommandPrefix prefix,
+            EvaluationPorts ports,
+            VersionNegotiator versions,
+            CommandStamper stamper) {
+        this.application = application;
+        this.prefix = prefix;
+        this.ports = ports;
+        this.versions = versions;
+        this.stamper = stamper;
+    }
+
+    @Override
+    public void start(ExtensionHost started) {
+        host = started;
+    }
+
+    @Override
+    public boolean intercept(byte[] proposed, ProposalOutcome.Listener listener) {
+        if (!prefix.matches(proposed) || host.core().isHalted()) {
+            return false;
+        }
+        QueuedCall call = new QueuedCall(proposed, ApplicationCommand.decode(prefix.remove(proposed)), listener);
+        if (call.execute == null && !(call.command instanceof ApplicationCommand.FireTimers)) {
+            return false;
+        }
+        endIfDeposed();
+        leadership = leadership == null ? new Leadership() : leadership;
+        // The scheduler has one proposal at a time, which clients must not crowd out.
+        if (call.execute != null && leadership.queue.isFull()) {
+            host.probe(EvaluationProbe.QUEUE_FULL);
+            host.refuse(listener, Reason.OVERLOADED, 0);
+        } else {
+            leadership.queue.add(call);
+        }
+        return true;
+    }
+
+    @Override
+    public void afterRun() {
+        endIfDeposed();
+        if (leadership != null && host.isReadyLeader()) {
+            leadership.advance();
+        }
+        // Corrected rules must not meet old commands, in a replay or on a new replica.
+        OutcomeChain outcomes = application.view().outcomes();
+        if (outcomes != null && outcomes.lastCommandIndex() <= host.replica().appliedIndex()) {
+            host.discardLogThrough(outcomes.lastCommandIndex());
+        }
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        return leadership == null || !host.isReadyLeader() ? Long.MAX_VALUE : leadership.nextDeadlineNanos();
+    }
+
+    @Override
+    public void stop() {
+        end(Reason.HALTED);
+    }
+
+    private void endIfDeposed() {
+        if (leadership != null && !leadership.isCurrent()) {
+            end(Reason.NOT_LEADER);
+        }
+    }
+
+    private void end(Reason reason) {
+        Leadership ended = leadership;
+        leadership = null;
+        if (ended != null) {
+            ended.end(reason);
+        }
+    }
+
+    /** The calls of one term. */
+    private final class Leadership implements OutcomeAppender.Owner {
+        private final long term = host.core().term();
+        private final CallQueue queue = new CallQueue(ports.limits());
+        private final OutcomeAppender appender = new OutcomeAppender(host, application, prefix, ports, this);
+
+        // Null while no job runs.
+        private EvaluationJob job;
+        private List<QueuedCall> batch;
+
+        /** When a job that has not ended makes the leader test its database. */
+        private long databaseTestNanos;
+
+        /** The timer that has timed out, until that is evaluated as its failure; otherwise null. */
+        private TimerTable.Timer timedOutTimer;
+
+        /** After a lack of memory or of room in the log: when to try again, unless more is applied before. */
+        private long retryNanos;
+
+        private long retryAfterIndex = -1;
+
+        boolean isCurrent() {
+            return host.core().role() == RoleName.LEADER
+                    && host.core().term() == term
+                    && !host.core().isHalted();
+        }
+
+        /** Entries can be appended only while the replica handles its inputs. */
+        private void inNextRun(Runnable task) {
+            host.execute(() -> {
+                if (isCurrent()) {
+                    task.run();
+                }
+            });
+        }
+
+        void advance() {
+            if (job != null) {
+                if (host.now() >= job.nextDeadlineNanos()) {
+                    inNextRun(this::checkJob);
+                }
+            } else if (mustWait()) {
+                return;
+            } else if (appender.isBlocked()) {
+                postpone();
+                inNextRun(appender::flush);
+            } else if (!queue.isEmpty() && application.view().hasOutcomes()) {
+                if (appender.acceptsBatch()) {
+                    startJob();
+                }
+            } else if (!queue.isEmpty() && !versions.holdsCommands()) {
+                inNextRun(this::appendCommands);
+            }
+        }
+
+        private boolean mustWait() {
+            return host.replica().appliedIndex() == retryAfterIndex && host.now() < retryNanos;
+        }
+
+        private void postpone() {
+            retryAfterIndex = host.replica().appliedIndex();
+            retryNanos = host.now() + host.limits().heartbeatNanos();
+        }
+
+        long nextDeadlineNanos() {
+            return job != null ? job.nextDeadlineNanos() : mustWait() ? retryNanos : Long.MAX_VALUE;
+        }
+
+        /** A command that follows the switch in the log is void, and comes back. */
+        private void appendCommands() {
+            while (!queue.isEmpty() && !application.view().hasOutcomes()) {
+                QueuedCall call = queue.remove();
+                byte[] payload = stamper.stamp(call.proposed).orElse(call.proposed);
+                Admission admission = host.append(call.proposed, payload, outcome -> appender.report(call, outcome));
+                if (!admission.isAccepted()) {
+                    host.refuse(call.listener, admission.refusal(), payload.length);
+                }
+            }
+        }
+
+        private void startJob() {
+            batch = new ArrayList<>();
+            while (!queue.isEmpty() && batch.size() < ports.limits().batchCallsMax()) {
+                QueuedCall call = queue.remove();
+                if (call.command instanceof ApplicationCommand.FireTimers fire) {
+                    addDueTimers(fire.countMax());
+                }
+                batch.add(call);
+            }
+            Set<QueuedCall.Key> evaluated =
+                    appender.pendingCommands().collect(Collectors.toCollection(LinkedHashSet::new));
+            RetainedAnswers answers = application.answers();
+            List<Evaluator.Call> calls = new ArrayList<>(batch.size());
+            batch.forEach(it -> calls.add(callOf(it, answers, evaluated)));
+            List<Evaluator.Pending> pending = appender.pending();
+            if (!pending.isEmpty()) {
+                host.probe(EvaluationProbe.PENDING_OUTCOMES_ASSUMED);
+            }
+            databaseTestNanos = host.now() + host.limits().electionTimeoutMinNanos();
+            job = new EvaluationJob(host, ports, application.evaluator(), stamper.basis(), this::onResult);
+            job.start(pending, calls);
+        }
+
+        /** Timers fire in the order of their deadlines, so none may overtake one that a pending outcome schedules. */
+        private void addDueTimers(int countMax) {
+            long horizonNanos = appender.horizonNanos();
+            Iterator<TimerTable.Timer> timers = application.view().timers().iterator();
+            for (int count = 0; count < countMax && timers.hasNext(); count++) {
+                QueuedCall call = new QueuedCall(timers.next());
+                if (call.timer.deadlineNanos() > horizonNanos) {
+                    return;
+                }
+                call.timedOut = call.timer.equals(timedOutTimer);
+                batch.add(call);
+            }
+        }
+
+        /** Null if it is logged without an outcome. */
+        private Evaluator.Call callOf(QueuedCall call, RetainedAnswers answers, Set<QueuedCall.Key> evaluated) {
+            if (call.timer != null) {
+                return new Evaluator.Call(null, call.timer.id(), nextSeed(), call.timedOut);
+            } else if (!(call.command instanceof ApplicationCommand.Submit submit)
+                    || submit.version() > application.view().version()) {
+                return null;
+            } else if (!answers.wouldExecute(call.execute) || !evaluated.add(call.key())) {
+                host.probe(EvaluationProbe.DUPLICATE_NOT_EVALUATED);
+                return null;
+            }
+            return new Evaluator.Call(call.execute.command(), null, nextSeed(), call.timedOut);
+        }
+
+        /** The process id is random, and differs between the groups of a host. */
+        private StateDigest nextSeed() {
+            return StateDigest.of(new Digest().add(host.processId()).add(++evaluations));
+        }
+
+        private void checkJob() {
+            if (job != null && host.now() >= databaseTestNanos) {
+                // A hung database is noticed only by an entry that waits for it.
+                databaseTestNanos = Long.MAX_VALUE;
+                byte[] empty = prefix.add(new ApplicationCommand.FireTimers(0).encode());
+                Admission unused = host.append(empty, empty, outcome -> {});
+            }
+            if (job != null) {
+                job.check();
+            }
+        }
+
+        private void onResult(EvaluationJob.Result result) {
+            int count = result.outcomes().size();
+            List<QueuedCall> ended = new ArrayList<>(count);
+            for (int i = 0; i < count; i++) {
+                QueuedCall call = batch.get(i);
+                call.outcome = result.outcomes().get(i);
+                if (call.outcome != null || call.timer == null) {
+                    ended.add(call);
+                } else {
+                    host.probe(EvaluationProbe.TIMER_CHANGED);
+                }
+            }
+            if (result.timedOut()) {
+                QueuedCall stuck = batch.get(count);
+                stuck.timedOut = true;
+                timedOutTimer = stuck.timer == null ? timedOutTimer : stuck.timer;
+            } else if (result.failure() != null) {
+                host.replica().stateMachineFailed("the state could not be read for a call: " + result.failure());
+            } else if (count == 0) {
+                host.probe(EvaluationProbe.MEMORY_EXHAUSTED);
+                postpone();
+            }
+            returnRest(count);
+            appender.add(ended);
+            if (isCurrent()) {
+                appender.flush();
+            }
+            if (appender.isBlocked()) {
+                postpone();
+            }
+        }
+
+        private void returnRest(int from) {
+            List<QueuedCall> rest = batch.subList(from, batch.size());
+            job = null;
+            batch = null;
+            rest.forEach(this::onVoid);
+        }
+
+        @Override
+        public void onVoid(QueuedCall call) {
+            if (!isCurrent()) {
+                appender.refuse(call, host.core().isHalted() ? Reason.HALTED : Reason.NOT_LEADER);
+            } else if (call.execute != null) {
+                queue.putBack(call);
+            } else if (call.timer == null) {
+                // Its timers are chosen anew. It goes to the end, so that slow ones cannot starve commands.
+                queue.add(call);
+            }
+        }
+
+        @Override
+        public void onChainBroken() {
+            if (job != null) {
+                host.probe(EvaluationProbe.JOB_CANCELLED);
+                job.cancel();
+                returnRest(0);
+            }
+        }
+
+        void end(Reason reason) {
+            appender.discardReady(call -> appender.refuse(call, reason));
+            onChainBroken();
+            while (!queue.isEmpty()) {
+                appender.refuse(queue.remove(), reason);
+            }
+        }
+    }
+}

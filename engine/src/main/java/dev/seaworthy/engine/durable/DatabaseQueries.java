@@ -1,0 +1,37 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.QueryQueue;
+import dev.seaworthy.engine.host.ExtensionHost;
+import java.util.Objects;
+
+/** Answers the queries of a {@link QueryQueue} from the open database. */
+record DatabaseQueries(ExtensionHost host, DatabaseHandle database, BatchApplier batches, DurableObserver observer)
+        implements QueryQueue.Source {
+    @Override
+    public Evaluator evaluator() {
+        return batches.evaluator();
+    }
+
+    @Override
+    public byte[] answer(byte[] query) throws Exception {
+        return Objects.requireNonNull(
+                        database.get().machine().query(query), "query returned null: return an empty array instead")
+                .clone();
+    }
+
+    @Override
+    public long visibleIndex() {
+        return database.get().visibleIndex();
+    }
+
+    @Override
+    public void onFailure(Throwable cause) {
+        observer.onFailure("answering a query", cause, false);
+    }
+
+    @Override
+    public void onExpired() {
+        host.probe(DurableProbe.QUERY_EXPIRED);
+    }
+}

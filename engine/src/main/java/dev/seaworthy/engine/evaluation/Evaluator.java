@@ -1,0 +1,90 @@
+package dev.seaworthy.engine.evaluation;
+
+import dev.seaworthy.engine.session.StateDigest;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Computes what calls do, without changing the state. Called on the replica's thread, and must not block; the work is
+ * done by the {@link Task}s that it returns.
+ */
+public interface Evaluator {
+    /** The evaluator of a state machine; null if it has none. */
+    static Evaluator of(Object machine) {
+        return machine instanceof EvaluatingHandler handler ? handler.evaluator() : null;
+    }
+
+    /** Whether any command has reached the state. */
+    boolean hasCommands();
+
+    /** The last outcome with which this process has stored a schema; 0 if there is none. */
+    long schemaIndex();
+
+    /** For how long a call may run without {@linkplain Task#progress progress}. */
+    long timeoutNanos();
+
+    /**
+     * Prepares to evaluate calls on the applied state.
+     *
+     * @param failures is called on any thread
+     */
+    Batch begin(Basis basis, Consumer<CallFailure> failures);
+
+    /** Prepares to answer a query from the applied state. */
+    Query prepare(byte[] query, Consumer<CallFailure> failures);
+
+    /**
+     * What the calls of a batch know of their leader.
+     *
+     * @param version the cluster's version of the application
+     * @param epochMillis the wall clock
+     */
+    record Basis(int version, long term, long epochMillis) {}
+
+    /**
+     * A command or a timer.
+     *
+     * @param request null for a timer
+     * @param timerId null for a command
+     * @param seed of its random values
+     * @param timedOut whether an earlier batch has given it up, so that it must fail without running
+     */
+    record Call(byte[] request, String timerId, StateDigest seed, boolean timedOut) {}
+
+    /** An outcome in the leader's log, which the applied state may lack. */
+    record Pending(long index, byte[] outcome) {}
+
+    /** Work for one worker. The methods of this interface are called on the replica's thread meanwhile. */
+    interface Task {
+        /** Changes whenever the current call does a part of some finite work, such as a scan. */
+        long progress();
+
+        /** Asks the worker to stop, because its result is no longer wanted. */
+        void cancel();
+
+        /**
+         * Reports the current call as failed, and cancels the task.
+         *
+         * @return the answer if the call is a query
+         */
+        byte[] timeOut();
+    }
+
+    /** Consecutive calls, each of which sees the outcomes before it. An exception halts the replica. */
+    interface Batch extends Task {
+        /** Reads the applied state, and adds those of these outcomes that it lacks. Called first. */
+        void open(List<Pending> pending);
+
+        /** Returns the outcome of a call, also of a failed one; null for a timer that another outcome has changed. */
+        byte[] evaluate(Call call);
+
+        /** Releases the state. Called last, also after an exception. */
+        void close();
+    }
+
+    /** One query. */
+    interface Query extends Task {
+        /** Returns the answer, also that of a failed call. Throws if the state cannot be read. */
+        byte[] answer();
+    }
+}

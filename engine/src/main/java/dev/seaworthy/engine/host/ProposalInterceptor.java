@@ -1,0 +1,7 @@
+package dev.seaworthy.engine.host;
+
+/** A {@link ReplicaExtension} that appends some of a leader's proposals itself. Not part of the supported API. */
+public interface ProposalInterceptor {
+    /** Takes over a proposal, and later calls its listener once. Returns false otherwise. */
+    boolean intercept(byte[] command, ProposalOutcome.Listener listener);
+}

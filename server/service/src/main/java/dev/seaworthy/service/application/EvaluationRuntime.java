@@ -1,0 +1,105 @@
+package dev.seaworthy.service.application;
+
+import dev.seaworthy.client.concurrent.ElasticPool;
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.JobRunner;
+import dev.seaworthy.engine.group.GroupMemory;
+import dev.seaworthy.node.transport.Complaints;
+import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.service.ops.Meters;
+import io.prometheus.metrics.core.metrics.Counter;
+import java.util.Locale;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The threads on which a process runs the rules of its services, and the log and the metric of their failures.
+ * Thread-safe.
+ */
+public final class EvaluationRuntime implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EvaluationRuntime.class);
+
+    private final long nodeId;
+    private final ElasticPool pool;
+    private final Counter failures;
+
+    /** Clients can make calls fail at any rate. */
+    private final Complaints errors = new Complaints(System::nanoTime, LOG::error);
+
+    /** Its threads start on demand. */
+    public EvaluationRuntime(long nodeId, Meters meters) {
+        this.nodeId = nodeId;
+        pool = new ElasticPool(
+                "seaworthy-rules-" + nodeId, DurableGroups.THREADS, DurableGroups.THREADS_MAX, DurableGroups.BLOCKED);
+        failures = meters.counter(
+                "seaworthy_service_call_failures_total",
+                "Calls of a typed service that have failed, and timers that were rejected.",
+                "method",
+                "caller",
+                "cause");
+    }
+
+    /** @param replica runs a task on the replica's thread, and the replica after it */
+    public EvaluationPorts ofMember(Executor replica) {
+        return EvaluationPorts.ofMember(
+                workers(replica), failure -> report("node " + nodeId, failure), EvaluationLimits.DEFAULT);
+    }
+
+    /**
+     * @param thread runs a task on the host's thread
+     * @param memoryBytes the budget of all groups
+     */
+    public RunningApplications.Evaluation ofHost(Executor thread, long memoryBytes) {
+        GroupMemory memory = new GroupMemory(memoryBytes);
+        return (groupId, tasks) -> new EvaluationPorts(
+                workers(done -> thread.execute(() -> tasks.accept(done))),
+                failure -> report("group " + groupId + " on host " + nodeId, failure),
+                memory,
+                groupId,
+                EvaluationLimits.DEFAULT);
+    }
+
+    private JobRunner workers(Executor replica) {
+        return (work, done) -> pool.executeUnlessShutDown(() -> {
+            work.run();
+            replica.execute(done);
+        });
+    }
+
+    private void report(String subject, CallFailure failure) {
+        boolean isTimer = failure.timerId() != null;
+        String cause = failure.cause().name().toLowerCase(Locale.ROOT);
+        failures.labelValues(failure.method(), isTimer ? "timer" : "client", cause)
+                .inc();
+        String line = subject + ": " + (isTimer ? "the timer \"" + oneLine(failure.timerId()) + "\", a" : "a")
+                + " call of " + failure.method() + (isTimer ? "," : "") + " had no effect: "
+                + oneLine(failure.description())
+                + (isTimer ? ". ServiceClient.parkedTimers lists it, and retryTimer runs it again" : "");
+        String kind =
+                failure.thrown() == null ? cause : failure.thrown().getClass().getName();
+        errors.say(failure.method() + isTimer + kind, line, text -> log(text, failure.thrown()));
+    }
+
+    private static void log(String text, Throwable thrown) {
+        try {
+            LOG.error(text, thrown);
+        } catch (RuntimeException | StackOverflowError inItsMethods) {
+            // The exception is the user's code, too.
+            LOG.error(text);
+        }
+    }
+
+    /** Ids and messages can hold a client's text, which must not pass for further lines of the log. */
+    private static String oneLine(String text) {
+        return text.replaceAll("\\p{Cntrl}", " ");
+    }
+
+    /** Does not wait for calls, whose replicas have cancelled them. */
+    @Override
+    public void close() {
+        pool.shutdown();
+    }
+}

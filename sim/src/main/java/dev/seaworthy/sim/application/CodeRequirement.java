@@ -1,0 +1,26 @@
+package dev.seaworthy.sim.application;
+
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.HostedApplication;
+
+/**
+ * What an entry demands of the code of every replica that applies it.
+ *
+ * @param needsAllMembers false for the switch of a new cluster, which does not wait for a member that is silent
+ */
+public record CodeRequirement(int version, boolean outcomes, boolean needsAllMembers) {
+    /** Null if the entry demands nothing. */
+    public static CodeRequirement of(byte[] entry) {
+        ApplicationCommand command = ApplicationCommand.decode(entry);
+        if (command instanceof ApplicationCommand.EnableOutcomes enable) {
+            return new CodeRequirement(1, true, enable.afterCommands());
+        }
+        return command instanceof ApplicationCommand.Upgrade upgrade
+                ? new CodeRequirement(upgrade.version(), false, true)
+                : null;
+    }
+
+    public boolean isMetBy(HostedApplication application) {
+        return application.supportedVersion() >= version && (!outcomes || application.evaluator() != null);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.seaworthy.sim.application;
+
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.Evaluator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Passes everything on to another evaluator, so that a subclass can change a part. */
+public class ForwardingEvaluator implements Evaluator {
+    private final Evaluator inner;
+
+    public ForwardingEvaluator(Evaluator inner) {
+        this.inner = inner;
+    }
+
+    /** A query that ends at once, as every job of the simulator does. */
+    public static Query queryOf(Supplier<byte[]> answer) {
+        return new Query() {
+            @Override
+            public byte[] answer() {
+                return answer.get();
+            }
+
+            @Override
+            public long progress() {
+                return 0;
+            }
+
+            @Override
+            public void cancel() {}
+
+            @Override
+            public byte[] timeOut() {
+                return answer.get();
+            }
+        };
+    }
+
+    @Override
+    public boolean hasCommands() {
+        return inner.hasCommands();
+    }
+
+    @Override
+    public long schemaIndex() {
+        return inner.schemaIndex();
+    }
+
+    @Override
+    public long timeoutNanos() {
+        return inner.timeoutNanos();
+    }
+
+    @Override
+    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+        return inner.begin(basis, failures);
+    }
+
+    @Override
+    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+        return inner.prepare(query, failures);
+    }
+
+    /** The same for a batch, which may be begun as late as it is opened. */
+    public static class ForwardingBatch implements Batch {
+        private final Supplier<Batch> source;
+        private Batch inner;
+
+        public ForwardingBatch(Supplier<Batch> source) {
+            this.source = source;
+        }
+
+        @Override
+        public void open(List<Pending> pending) {
+            inner = source.get();
+            inner.open(pending);
+        }
+
+        @Override
+        public byte[] evaluate(Call call) {
+            return inner.evaluate(call);
+        }
+
+        @Override
+        public void close() {
+            Optional.ofNullable(inner).ifPresent(Batch::close);
+        }
+
+        @Override
+        public long progress() {
+            return 0;
+        }
+
+        @Override
+        public void cancel() {
+            Optional.ofNullable(inner).ifPresent(Batch::cancel);
+        }
+
+        @Override
+        public byte[] timeOut() {
+            return inner.timeOut();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.seaworthy.sim.application;
+
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.JobRunner;
+import dev.seaworthy.engine.group.GroupMemory;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.ApplicationScenarios;
+import dev.seaworthy.sim.world.Disturbances;
+import dev.seaworthy.sim.world.World;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The workers that run the rules of services in one process. A job takes effect at one moment between its submission
+ * and its completion, and jobs overtake each other. Not thread safe.
+ */
+public final class SimEvaluation {
+    /** A state machine reports this failure if its call does not return. The job then ends only after a long time. */
+    public static final CallFailure HANG = new CallFailure("", null, CallFailure.Cause.TIMEOUT, "", null);
+
+    /** For how many election timeouts such a call may run, and when it returns. */
+    public static final int CALL_TIMEOUTS = 1;
+
+    private static final int HANG_TIMEOUTS = 3;
+
+    private final World world;
+    private final int node;
+    private final BiConsumer<Long, Runnable> tasks;
+    private final DrawSequence draws;
+    private final EvaluationLimits limits;
+    private final GroupMemory memory;
+    private boolean hangs;
+
+    /** Creates the workers of a process that starts. */
+    public SimEvaluation(World world, int node, int incarnation) {
+        this.world = world;
+        this.node = node;
+        tasks = world.machine(node).tasksOfProcess();
+        draws = world.draws(RandomStream.EVALUATION, node, incarnation);
+        DrawSequence ofRun = world.draws(RandomStream.EVALUATION, 0, 0);
+        EvaluationLimits usual = EvaluationLimits.DEFAULT;
+        // A user's outcomes have any size, and small limits would only make its test slow.
+        boolean isOwn = ApplicationScenarios.isOfTypedService(world.scenario());
+        limits = new EvaluationLimits(
+                isOwn ? (int) ofRun.logUniform(2, 200) : usual.waitingCallsMax(),
+                usual.waitingBytesMax(),
+                (int) ofRun.logUniform(1, 64),
+                (int) ofRun.logUniform(100, 100_000),
+                ofRun.percent(50) ? usual.pendingBatchesMax() : (int) ofRun.logUniform(2, 16),
+                isOwn ? (int) ofRun.logUniform(300, 5_000) : usual.partBytesMax());
+        memory = new GroupMemory(isOwn ? ofRun.logUniform(2_000, 2_000_000) : Long.MAX_VALUE);
+    }
+
+    /**
+     * The ports of one replica.
+     *
+     * @param onDisk whether its jobs wait for a stalled database
+     * @param replica runs a task on the replica's thread, and the replica after it
+     */
+    public EvaluationPorts portsOf(long groupId, boolean onDisk, Consumer<Runnable> replica) {
+        JobRunner workers = (work, done) -> {
+            Runnable job = () -> run(work, () -> replica.accept(done));
+            later(0, onDisk ? () -> world.machine(node).database().unlessStalled(job) : job);
+        };
+        return new EvaluationPorts(workers, failure -> hangs |= failure.equals(HANG), memory, groupId, limits);
+    }
+
+    private void run(Runnable work, Runnable done) {
+        work.run();
+        long hangNanos = hangs ? HANG_TIMEOUTS * world.timeoutNanos() : 0;
+        if (hangs) {
+            // Other commands wait, whichever member has got them.
+            world.disturbances().occurUntil(Disturbances.ALL, world.now() + hangNanos);
+        }
+        hangs = false;
+        later(hangNanos, done);
+    }
+
+    private void later(long delayNanos, Runnable action) {
+        long nanos = draws.logUniform(
+                1_000, Math.max(1_000, world.scenario().limits().heartbeatNanos() / 10));
+        tasks.accept(delayNanos + nanos, action);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.typed.store.State;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Evaluates commands and timers, each on the state that the one before has left. That state is then dropped. */
+final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.Batch {
+    private final SchemaGuard schemas;
+    private final Evaluator.Basis basis;
+
+    /** The replica has chosen the due timers before it has applied the outcomes that change these. */
+    private final Set<String> changedTimers = new HashSet<>();
+
+    private State state;
+
+    /** Whether the next outcome may have to store the schema of this code. */
+    private boolean offersSchema;
+
+    CallBatch(ServiceEvaluator evaluator, Evaluator.Basis basis, Consumer<CallFailure> failures) {
+        super(evaluator, failures);
+        this.basis = basis;
+        schemas = evaluator.dispatcher().schemas;
+        offersSchema = !schemas.toStamp(basis.version()).isEmpty();
+    }
+
+    @Override
+    public void open(List<Evaluator.Pending> pending) {
+        state = view.open();
+        for (Evaluator.Pending entry : pending) {
+            CallOutcome outcome = CallOutcome.decode(entry.outcome());
+            outcome.timerIds().forEach(changedTimers::add);
+            if (entry.index() > state.position()) {
+                state = outcome.applyTo(state, entry.index());
+            }
+        }
+    }
+
+    @Override
+    public byte[] evaluate(Evaluator.Call call) {
+        if (changedTimers.contains(call.timerId())) {
+            return null;
+        }
+        Evaluation evaluation = new Evaluation(call);
+        CallOutcome outcome = evaluation.run();
+        outcome.timerIds().forEach(changedTimers::add);
+        return outcome.encode();
+    }
+
+    @Override
+    public void close() {
+        view.close();
+    }
+
+    /** One call: the library's own changes before and after it, and those of the rules. */
+    private final class Evaluation {
+        private final Evaluator.Call call;
+        private final boolean isFirst = state.position() == 0;
+        private final SortedMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
+        private boolean isEarly;
+
+        Evaluation(Evaluator.Call call) {
+            this.call = call;
+        }
+
+        CallOutcome run() {
+            byte[] request = begin();
+            ContainedCall contained = new ContainedCall(definition, control, request, call.timerId());
+            Execution.Result result;
+            if (call.timedOut()) {
+                // It was reported when it timed out.
+                result = contained.fail(state, Failures.timeout(definition, contained.method, call.timerId()));
+            } else {
+                result = contained.run(state, call.seed(), this::refusalOf);
+                report(contained, result);
+            }
+            state = result.state();
+            changes.putAll(result.changes());
+            if (contained.failure != null && call.timerId() != null) {
+                write(tx -> new ParkedTimers(tx).park(contained.failure, request));
+            }
+            state = new State(state.rows(), isEarly ? 0 : state.position(), state.version(), state.epochMillis());
+            return new CallOutcome(
+                    contained.method,
+                    call.timerId(),
+                    isEarly,
+                    state.version(),
+                    state.epochMillis(),
+                    changes.entrySet().stream().map(CallOutcome.Change::of).toList(),
+                    state.rows().digest(),
+                    result.effects(),
+                    Reply.withoutPosition(result.reply()));
+        }
+
+        /** Moves to the version and the time of the call, and returns its request. */
+        private byte[] begin() {
+            byte[] request = call.request();
+            long earliestMillis = state.epochMillis();
+            if (call.timerId() != null) {
+                byte[] key = TableFormat.TIMERS.encodeKey(call.timerId());
+                PendingTimer timer = PendingTimer.decode(state.rows().get(key));
+                request = timer.request();
+                earliestMillis = Math.max(earliestMillis, timer.dueMillis());
+                write(tx -> tx.write(key, null));
+            }
+            if (offersSchema) {
+                offersSchema = false;
+                schemas.rowToAdopt(state, definition.schemaText)
+                        .ifPresent(row -> write(tx -> tx.write(SchemaGuard.KEY, row)));
+            }
+            // The index is not known yet, and only matters in that it is not 0.
+            state = new State(
+                    state.rows(),
+                    state.position() + 1,
+                    Math.max(state.version(), basis.version()),
+                    Dispatcher.timeFrom(earliestMillis, basis.epochMillis()));
+            return request;
+        }
+
+        private byte[] refusalOf(Request request) {
+            isEarly = request.isEarly(isFirst, state);
+            return request.refusal(isFirst, state, basis.term());
+        }
+
+        private void write(Consumer<OpenTransaction> writer) {
+            OpenTransaction tx = new OpenTransaction(definition, state, call.seed(), CallControl.NONE);
+            writer.accept(tx);
+            state = state.with(tx.rows());
+            changes.putAll(tx.changes);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.typed.store.Rows;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Connects the calls of one worker with the replica, which watches their progress and can cancel them. The methods that
+ * begin with {@code on} are for the worker; the others are thread-safe.
+ */
+class CallControl {
+    /** For commands that every replica runs: their result must not depend on its speed or its heap. */
+    static final CallControl NONE = new CallControl() {
+        @Override
+        void onRead(byte[] key, byte[] value) {}
+
+        @Override
+        void onProgress() {}
+    };
+
+    private final AtomicLong progress = new AtomicLong();
+    private volatile boolean cancelled;
+    private HeapGuard heap;
+
+    // Guarded by this object's lock. The thread is null between calls.
+    private Thread thread;
+    private String method = "a call";
+    private String timerId;
+    private Runnable onReturn = () -> {};
+
+    synchronized void onCallBegun(String name, String ofTimer) {
+        thread = Thread.currentThread();
+        method = name;
+        timerId = ofTimer;
+        heap = new HeapGuard();
+    }
+
+    synchronized void onCallEnded() {
+        thread = null;
+        onReturn.run();
+        onReturn = () -> {};
+        if (cancelled) {
+            // The cancellation must not interrupt whatever this thread does next.
+            boolean unused = Thread.interrupted();
+        }
+    }
+
+    void onRead(byte[] key, byte[] value) {
+        if (heap != null && value != null) {
+            heap.onRead((long) key.length + value.length + Rows.OVERHEAD_BYTES);
+        }
+    }
+
+    /** Only for work that must end: scans and writes. A loop over the same rows is none. */
+    void onProgress() {
+        progress.lazySet(progress.get() + 1);
+    }
+
+    /** Returns the row, which is null at the end of a scan. */
+    Map.Entry<byte[], byte[]> onScanned(Map.Entry<byte[], byte[]> row) {
+        if (row != null) {
+            onProgress();
+            onRead(row.getKey(), row.getValue());
+        }
+        return row;
+    }
+
+    long progress() {
+        return progress.get();
+    }
+
+    boolean isCancelled() {
+        return cancelled;
+    }
+
+    void requireWanted() {
+        if (cancelled) {
+            throw new CancellationException("the call has timed out, or its leader was deposed");
+        }
+    }
+
+    /** The current call ends at its next use of the transaction, or if it waits for something. */
+    synchronized void cancel() {
+        cancelled = true;
+        if (thread != null) {
+            thread.interrupt();
+        }
+    }
+
+    /** Cancels the current call, which counts as stuck until it returns. The failure has the stack where it was. */
+    synchronized CallFailure timeOut(Definition definition) {
+        CallFailure failure = Failures.timeout(definition, method, timerId);
+        Throwable place = null;
+        if (thread != null) {
+            place = new TimeoutException("the call was here");
+            place.setStackTrace(thread.getStackTrace());
+            onReturn = definition.stuckCalls.add(method);
+        }
+        cancel();
+        return new CallFailure(method, timerId, failure.cause(), failure.description(), place);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
+import dev.seaworthy.typed.store.Rows;
+import dev.seaworthy.typed.store.State;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * All that one call has done, as the log carries it. Applying it needs none of the user's code. The manual has the
+ * encoding.
+ *
+ * @param method empty if the request names none
+ * @param timerId the timer that has made the call; null for a command
+ * @param isEarly whether it was refused as too early to be the first command, so that the next one is the first again
+ * @param digest that of all rows afterwards
+ * @param reply without its position
+ */
+public record CallOutcome(
+        String method,
+        String timerId,
+        boolean isEarly,
+        int version,
+        long epochMillis,
+        List<Change> changes,
+        long digest,
+        List<Effect> effects,
+        byte[] reply) {
+    private static final byte FORMAT = 1;
+    private static final int TIMER = 1;
+    private static final int EARLY = 2;
+
+    /** @param value empty if the row is removed */
+    public record Change(byte[] key, byte[] value) {
+        private static final byte[] REMOVED = {};
+
+        static Change of(Map.Entry<byte[], byte[]> row) {
+            return new Change(row.getKey(), row.getValue() == null ? REMOVED : row.getValue());
+        }
+    }
+
+    /**
+     * Returns the state after the entry at this index.
+     *
+     * @throws IllegalStateException if the call was evaluated on other rows
+     */
+    State applyTo(State state, long index) {
+        Rows rows = state.rows();
+        for (Change change : changes) {
+            rows = rows.with(change.key(), rows.get(change.key()), change.value().length == 0 ? null : change.value());
+        }
+        if (rows.digest() != digest) {
+            throw new IllegalStateException("the tables of this replica differ from those on which the leader has run "
+                    + method + " for entry " + index + ": see docs/operators/divergence.md");
+        }
+        return new State(rows, isEarly ? 0 : index, version, epochMillis);
+    }
+
+    /** The changes without that of the schema, which depends on the leader's code and not on its call. */
+    public List<Change> changesOfCall() {
+        return changes.stream()
+                .filter(it -> !Arrays.equals(it.key(), SchemaGuard.KEY))
+                .toList();
+    }
+
+    boolean changesSchema() {
+        return changes.stream().anyMatch(it -> Arrays.equals(it.key(), SchemaGuard.KEY));
+    }
+
+    /** The timers that it fires, schedules or cancels. */
+    Stream<String> timerIds() {
+        return Stream.concat(Stream.of(timerId), effects.stream().map(Effect::timerId))
+                .filter(Objects::nonNull);
+    }
+
+    byte[] encode() {
+        return Encodable.toBytes(out -> {
+            out.writeByte(FORMAT);
+            out.writeByte((timerId == null ? 0 : TIMER) | (isEarly ? EARLY : 0));
+            out.writeUTF(method);
+            if (timerId != null) {
+                Encodable.writeString(out, timerId);
+            }
+            out.writeInt(version);
+            out.writeLong(epochMillis);
+            out.writeInt(changes.size());
+            for (Change change : changes) {
+                Encodable.writeBytes(out, change.key());
+                Encodable.writeBytes(out, change.value());
+            }
+            out.writeLong(digest);
+            out.writeInt(effects.size());
+            for (Effect effect : effects) {
+                effect.writeTo(out);
+            }
+            out.write(reply);
+        });
+    }
+
+    /** Reads what {@link #encode} has written. */
+    public static CallOutcome decode(byte[] bytes) {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        try {
+            if (in.readByte() != FORMAT) {
+                throw new IncompatibleStateException(
+                        "a newer release has written the log of the service: use that one");
+            }
+            int flags = in.readByte();
+            String method = in.readUTF();
+            String timerId = (flags & TIMER) == 0 ? null : Encodable.readString(in);
+            int version = in.readInt();
+            long epochMillis = in.readLong();
+            List<Change> changes = new ArrayList<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                changes.add(new Change(Encodable.readBytes(in), Encodable.readBytes(in)));
+            }
+            long digest = in.readLong();
+            List<Effect> effects = new ArrayList<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                effects.add(Effect.read(in));
+            }
+            boolean isEarly = (flags & EARLY) != 0;
+            return new CallOutcome(
+                    method, timerId, isEarly, version, epochMillis, changes, digest, effects, in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("an outcome is malformed", e);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.store.State;
+
+/**
+ * One call on a worker, whatever its rules do: every failure but that of the database becomes its result. For a single
+ * use.
+ */
+final class ContainedCall {
+    private static final Contract BUILT_IN = Contract.of(TimerAdministration.class);
+
+    private final Definition definition;
+    private final CallControl control;
+    private final byte[] request;
+    private final String timerId;
+
+    /** The method that the request names; empty if there is no such one. */
+    final String method;
+
+    /** Null unless the rules were called. */
+    Execution execution;
+
+    /** What an operator should know; null if nothing has gone wrong. */
+    CallFailure failure;
+
+    /** Refuses a request before its rules run. */
+    interface Precondition {
+        /** Returns the reply of the refusal; null if there is none. */
+        byte[] check(Request request);
+    }
+
+    /** @param timerId null unless a timer makes the call */
+    ContainedCall(Definition definition, CallControl control, byte[] request, String timerId) {
+        this.definition = definition;
+        this.control = control;
+        this.request = request;
+        this.timerId = timerId;
+        String name = Decoder.firstStringOf(request);
+        method = contractOf(name).methods().containsKey(name) ? name : "";
+    }
+
+    private Contract contractOf(String name) {
+        return BUILT_IN.methods().containsKey(name) ? BUILT_IN : definition.contract;
+    }
+
+    /**
+     * @param seed null for a query
+     * @throws StoreException if the database has failed
+     */
+    Execution.Result run(State state, StateDigest seed, Precondition precondition) {
+        if (definition.stuckCalls.refuses(method)) {
+            return fail(state, Failures.stuck(method, timerId));
+        }
+        control.onCallBegun(method, timerId);
+        try {
+            return decodeAndRun(state, seed, precondition);
+        } catch (StoreException ofDatabase) {
+            // One that the rules throw themselves arrives as the cause of another exception.
+            throw ofDatabase;
+        } catch (RulesFailedException e) {
+            return fail(state, Failures.thrown(method, timerId, e.getCause()));
+        } catch (RuntimeException | Error e) {
+            return fail(state, Failures.thrown(method, timerId, e));
+        } finally {
+            control.onCallEnded();
+        }
+    }
+
+    private Execution.Result decodeAndRun(State state, StateDigest seed, Precondition precondition) {
+        ServiceMethod.Kind kind = seed == null
+                ? ServiceMethod.Kind.QUERY
+                : timerId == null ? ServiceMethod.Kind.COMMAND : ServiceMethod.Kind.TIMER;
+        Request decoded;
+        try {
+            decoded = Request.decode(
+                    contractOf(method), kind, request, seed == null ? definition.contract.version() : state.version());
+        } catch (InvalidValueException | LimitExceededException e) {
+            if (timerId != null) {
+                throw e;
+            }
+            // That is the caller's mistake.
+            return refusal(
+                    state, e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
+        }
+        byte[] refusal = precondition.check(decoded);
+        if (refusal != null) {
+            return Execution.Result.without(state, refusal, null);
+        }
+        execution = new Execution(definition, state, seed, decoded.invocation());
+        Execution.Result result = execution.run(definition.rules, control);
+        Exception thrown = result.thrown();
+        if (thrown instanceof LimitExceededException
+                || thrown != null && decoded.invocation().method().isUnforeseen(thrown)) {
+            failure = Failures.thrown(method, timerId, thrown);
+        } else if (thrown != null && timerId != null) {
+            failure = Failures.rejected(method, timerId, result.reply());
+        }
+        return result;
+    }
+
+    /** The result of a call that does not run, or not to its end. */
+    Execution.Result fail(State state, CallFailure cause) {
+        failure = cause;
+        return refusal(state, cause.description());
+    }
+
+    private static Execution.Result refusal(State state, String reason) {
+        return Execution.Result.without(state, Reply.ofRefusal(state.position(), Reply.REFUSED, reason), null);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.codec.LimitExceededException;
+import java.lang.ref.WeakReference;
+
+/**
+ * Fails a call that keeps so much of what it reads that the heap would run out, which could halt the replica. A limit
+ * on the bytes read would also refuse a scan that keeps nothing.
+ *
+ * <p>The heap is measured after each collection that the JVM has made anyway. A call fails if it has taken half of what
+ * was free, and less than a fifth is left even after a full collection. For one call; not thread safe.
+ */
+final class HeapGuard {
+    private static final long CHECK_BYTES = 256 << 10;
+    private static final int FREE_PART_MIN = 5;
+
+    private long uncheckedBytes;
+    private long usedBytesMin = Long.MAX_VALUE;
+
+    /** Cleared by the next collection; null before the first check. */
+    private WeakReference<Object> sentinel;
+
+    /** @throws LimitExceededException if the call must end */
+    void onRead(long bytes) {
+        uncheckedBytes += bytes;
+        if (uncheckedBytes < CHECK_BYTES) {
+            return;
+        }
+        uncheckedBytes = 0;
+        if (sentinel != null && !sentinel.refersTo(null)) {
+            return;
+        }
+        if (isExceeded()) {
+            // Old garbage must not count against the call.
+            System.gc();
+            if (isExceeded()) {
+                throw new LimitExceededException(
+                        "what it holds of the rows that it has read", limitBytes() - usedBytesMin, "bytes");
+            }
+        }
+        sentinel = new WeakReference<>(new Object());
+    }
+
+    private boolean isExceeded() {
+        long usedBytes =
+                Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        usedBytesMin = Math.min(usedBytesMin, usedBytes);
+        return usedBytes > limitBytes();
+    }
+
+    private long limitBytes() {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return Math.max(heapBytes - heapBytes / FREE_PART_MIN, usedBytesMin + (heapBytes - usedBytesMin) / 2);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.typed.ParkedTimer;
+import dev.seaworthy.typed.store.RowCursor;
+import dev.seaworthy.typed.store.Rows;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The failed timers of a service, as one transaction sees them. A row of {@link TableFormat#PARKED} is the time of the
+ * failure as 64 bits, the method, the failure, and the request.
+ */
+record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
+    /** A service may end every timer with a business error, so those are kept only while fewer are parked. */
+    private static final int REJECTED_MAX = 1_000;
+
+    private record Row(ParkedTimer timer, byte[] request) {
+        static Row decode(String id, byte[] row) {
+            DataInputStream in = new DataInputStream(new ByteArrayInputStream(row));
+            try {
+                Instant failedAt = Instant.ofEpochMilli(in.readLong());
+                return new Row(
+                        new ParkedTimer(id, Encodable.readString(in), Encodable.readString(in), failedAt),
+                        in.readAllBytes());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    void park(CallFailure failure, byte[] request) {
+        if (failure.cause() != CallFailure.Cause.REJECTED || tx.count(TableFormat.PARKED) < REJECTED_MAX) {
+            tx.replace(TableFormat.PARKED, failure.timerId(), Encodable.toBytes(out -> {
+                out.writeLong(tx.now().toEpochMilli());
+                Encodable.writeString(out, failure.method());
+                Encodable.writeString(out, failure.description());
+                out.write(request);
+            }));
+        }
+    }
+
+    @Override
+    public List<ParkedTimer> $parkedTimers(Optional<String> after) {
+        TableFormat<String, String> table = TableFormat.PARKED;
+        byte[] from = after.map(id -> Rows.successor(table.encodeKey(id))).orElse(table.prefix);
+        RowCursor rows = tx.rows().scan(from, Rows.endOf(table.prefix), false);
+        return Stream.generate(() -> tx.guard.run(rows::next))
+                .takeWhile(Objects::nonNull)
+                .limit(PAGE_LENGTH)
+                .map(it ->
+                        Row.decode(table.decodeKey(it.getKey()), it.getValue()).timer())
+                .toList();
+    }
+
+    @Override
+    public boolean $retryTimer(String id) {
+        return tx.guard.run(() -> {
+            byte[] row = tx.rows().get(TableFormat.PARKED.encodeKey(id));
+            return row != null
+                    && tx.schedule(id, Duration.ZERO, Row.decode(id, row).request());
+        });
+    }
+}
