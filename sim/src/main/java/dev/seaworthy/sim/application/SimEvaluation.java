@@ -10,6 +10,8 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -18,13 +20,11 @@ import java.util.function.Consumer;
  * and its completion, and jobs overtake each other. Not thread safe.
  */
 public final class SimEvaluation {
-    /** A state machine reports this failure if its call does not return. The job then ends only after a long time. */
+    /** A state machine reports this failure if its call does not return. The job then ends only after a timeout. */
     public static final CallFailure HANG = new CallFailure("", null, CallFailure.Cause.TIMEOUT, "", null);
 
-    /** For how many election timeouts such a call may run, and when it returns. */
+    /** For how many election timeouts such a call may run. */
     public static final int CALL_TIMEOUTS = 1;
-
-    private static final int HANG_TIMEOUTS = 3;
 
     private final World world;
     private final int node;
@@ -40,18 +40,26 @@ public final class SimEvaluation {
         this.node = node;
         tasks = world.machine(node).tasksOfProcess();
         draws = world.draws(RandomStream.EVALUATION, node, incarnation);
+        limits = limitsOf(world);
+        memory = new GroupMemory(
+                ApplicationScenarios.isOfTypedService(world.scenario())
+                        ? draws.logUniform(2_000, 2_000_000)
+                        : Long.MAX_VALUE);
+    }
+
+    /** The limits of all processes of a run. */
+    public static EvaluationLimits limitsOf(World world) {
         DrawSequence ofRun = world.draws(RandomStream.EVALUATION, 0, 0);
         EvaluationLimits usual = EvaluationLimits.DEFAULT;
         // A user's outcomes have any size, and small limits would only make its test slow.
         boolean isOwn = ApplicationScenarios.isOfTypedService(world.scenario());
-        limits = new EvaluationLimits(
+        return new EvaluationLimits(
                 isOwn ? (int) ofRun.logUniform(2, 200) : usual.waitingCallsMax(),
                 usual.waitingBytesMax(),
                 (int) ofRun.logUniform(1, 64),
                 (int) ofRun.logUniform(100, 100_000),
                 ofRun.percent(50) ? usual.pendingBatchesMax() : (int) ofRun.logUniform(2, 16),
                 isOwn ? (int) ofRun.logUniform(300, 5_000) : usual.partBytesMax());
-        memory = new GroupMemory(isOwn ? ofRun.logUniform(2_000, 2_000_000) : Long.MAX_VALUE);
     }
 
     /**
@@ -61,22 +69,33 @@ public final class SimEvaluation {
      * @param replica runs a task on the replica's thread, and the replica after it
      */
     public EvaluationPorts portsOf(long groupId, boolean onDisk, Consumer<Runnable> replica) {
+        List<Runnable> stuck = new ArrayList<>();
         JobRunner workers = (work, done) -> {
-            Runnable job = () -> run(work, () -> replica.accept(done));
+            Runnable job = () -> run(work, () -> replica.accept(done), stuck);
             later(0, onDisk ? () -> world.machine(node).database().unlessStalled(job) : job);
         };
-        return new EvaluationPorts(workers, failure -> hangs |= failure.equals(HANG), memory, groupId, limits);
+        return new EvaluationPorts(workers, failure -> onFailure(failure, stuck), memory, groupId, limits);
     }
 
-    private void run(Runnable work, Runnable done) {
-        work.run();
-        long hangNanos = hangs ? HANG_TIMEOUTS * world.timeoutNanos() : 0;
-        if (hangs) {
-            // Other commands wait, whichever member has got them.
-            world.disturbances().occurUntil(Disturbances.ALL, world.now() + hangNanos);
-        }
+    private void run(Runnable work, Runnable done, List<Runnable> stuck) {
         hangs = false;
-        later(hangNanos, done);
+        work.run();
+        if (hangs) {
+            stuck.add(done);
+            // Other commands wait, whichever member has got them.
+            world.disturbances().occurUntil(Disturbances.ALL, world.now() + (CALL_TIMEOUTS + 1) * world.timeoutNanos());
+        } else {
+            later(0, done);
+        }
+    }
+
+    private void onFailure(CallFailure failure, List<Runnable> stuck) {
+        if (failure.equals(HANG)) {
+            hangs = true;
+        } else if (failure.cause() == CallFailure.Cause.TIMEOUT) {
+            stuck.forEach(done -> later(draws.between(0, world.timeoutNanos()), done));
+            stuck.clear();
+        }
     }
 
     private void later(long delayNanos, Runnable action) {

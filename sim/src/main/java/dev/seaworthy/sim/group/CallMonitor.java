@@ -61,7 +61,7 @@ final class CallMonitor implements AttemptMonitor {
     public void onProposed(byte[] command) {
         group = process.running(group.id) == null ? group : process.running(group.id).group;
         group.service.onProposed(node);
-        proposal = group.history.propose(operation, command);
+        proposal = group.history.propose(operation, command, node);
     }
 
     @Override

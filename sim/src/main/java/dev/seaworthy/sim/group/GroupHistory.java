@@ -14,6 +14,7 @@ import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.PublishedEvents;
+import dev.seaworthy.sim.application.SimEvaluation;
 import dev.seaworthy.sim.client.Client;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
@@ -61,6 +62,7 @@ final class GroupHistory {
         /** A leader's log holds this very array, which identifies the entry. A void one is followed by another. */
         private byte[] payload;
 
+        private int node;
         private boolean refused;
         private boolean reportedAsNotExecuted;
         private long index;
@@ -89,6 +91,10 @@ final class GroupHistory {
     /** When the version last rose. */
     long upgradedNanos;
 
+    /** When it last had more proposals without an outcome than may wait for their evaluation. */
+    long overloadedNanos = -1;
+
+    private final int waitingCallsMax;
     private final HostCluster cluster;
     private final GroupGhost group;
     final Specification specification;
@@ -105,6 +111,7 @@ final class GroupHistory {
         this.cluster = cluster;
         World world = cluster.world;
         this.group = group;
+        waitingCallsMax = SimEvaluation.limitsOf(world).waitingCallsMax();
         events = new PublishedEvents(group);
         specification = cluster.subject.specification(group);
         random = new KeyedRandom(world.draws().bits(RandomStream.WORKLOAD, group.id, 0, 0));
@@ -176,9 +183,12 @@ final class GroupHistory {
                         operation.request() == ClientRequest.Kind.READ));
     }
 
-    Proposal propose(ClientOperation operation, byte[] bytes) {
+    Proposal propose(ClientOperation operation, byte[] bytes, int node) {
         Proposal proposal = new Proposal(operation, bytes);
+        proposal.node = node;
         proposed.add(proposal);
+        // The replica's own proposal for timers may wait among those of clients.
+        overloadedNanos = proposed.size() + 1 > waitingCallsMax ? cluster.world.now() : overloadedNanos;
         return proposal;
     }
 
@@ -268,6 +278,11 @@ final class GroupHistory {
                 operation.number(),
                 operation.encode(),
                 reply == null ? result : reply.result());
+    }
+
+    /** The proposals of a process end with it. */
+    void onProcessEnded(int node) {
+        proposed.removeIf(it -> it.node == node);
     }
 
     void onOutcome(Proposal proposal, ProposalOutcome outcome) {

@@ -155,7 +155,10 @@ final class GroupServiceOracle implements ReplicaSet {
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     String excuse(int node, long arrivedNanos) {
         String excuse = model.excuse(node, arrivedNanos);
-        return excuse == null && (group.flooders > 0 || cluster.port(node).isOutOfBudget())
+        return excuse == null
+                        && (group.flooders > 0
+                                || group.history != null && group.history.overloadedNanos >= arrivedNanos
+                                || cluster.port(node).isOutOfBudget())
                 ? "a queue or a budget is exhausted"
                 : excuse;
     }

@@ -168,6 +168,9 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
             group.onChange(node);
             group.leadership.processEnded(node);
             oracles.onCrashed(node);
+            if (group.history != null) {
+                group.history.onProcessEnded(node);
+            }
         }
     }
 

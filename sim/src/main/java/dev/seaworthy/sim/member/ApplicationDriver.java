@@ -15,6 +15,7 @@ import dev.seaworthy.sim.application.ExecutionLog;
 import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.ReferenceMachine;
 import dev.seaworthy.sim.application.RemainingTimers;
+import dev.seaworthy.sim.application.SimEvaluation;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.durable.RecordContract;
 import dev.seaworthy.sim.durable.ReferenceDatabase;
@@ -47,6 +48,11 @@ final class ApplicationDriver {
     private Workspace workspace;
     private ReferenceDatabase reference;
 
+    private final int waitingCallsMax;
+
+    /** When a process last had more proposals without an outcome than may wait for their evaluation. */
+    long overloadedNanos = -1;
+
     private long referenceIndex;
     private int executingNode;
 
@@ -60,6 +66,7 @@ final class ApplicationDriver {
         this.cluster = cluster;
         world = cluster.world;
         this.code = code;
+        waitingCallsMax = SimEvaluation.limitsOf(world).waitingCallsMax();
         DrawSequence draws = new DrawSequence(world.draws(), RandomStream.DATABASE, 0, 0);
         long unitNanos = world.scenario().progressUnitNanos();
         limits = new ApplicationLimits(
@@ -110,6 +117,11 @@ final class ApplicationDriver {
 
     NodeApplication node(int id) {
         return nodes.get(id - 1);
+    }
+
+    /** A process has got a proposal, and has so many without an outcome. */
+    void onProposing(int pending) {
+        overloadedNanos = pending > waitingCallsMax ? world.now() : overloadedNanos;
     }
 
     /** Whether the run is ending, so that no more timers fire. */

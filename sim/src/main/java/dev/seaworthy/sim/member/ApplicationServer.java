@@ -2,6 +2,7 @@ package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.digest.DigestChecker;
+import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -28,11 +29,13 @@ import java.util.function.Function;
 /** Production's server core around a user's state machine in one process, as in a {@code RaftServer}. */
 final class ApplicationServer implements ServerObserver {
     private final World world;
+    private final NodeApplication application;
     final ServerCore core;
 
     ApplicationServer(
             World world, SimNode node, int incarnation, Function<StateMachine, Optional<DigestChecker>> digests) {
         this.world = world;
+        application = node.application();
         DrawSequence draws = world.draws(RandomStream.SERVER, node.id, incarnation);
         ServerOptions options = new ServerOptions(
                 LibraryClient.CLUSTER_ID,
@@ -88,6 +91,16 @@ final class ApplicationServer implements ServerObserver {
             }
             done.accept(ClientReply.of(request, outcome.map(encode)));
         });
+    }
+
+    @Override
+    public void onProposing(byte[] command) {
+        application.onProposing();
+    }
+
+    @Override
+    public void onProposalOutcome(ProposalOutcome outcome, long nanos) {
+        application.onProposalEnded();
     }
 
     @Override

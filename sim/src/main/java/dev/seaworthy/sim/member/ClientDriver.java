@@ -19,6 +19,7 @@ import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.World;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Carries the clients' requests over the network to replicas, and their outcomes back. Not thread safe. */
@@ -120,7 +121,12 @@ final class ClientDriver implements ClientWorld {
             call(node, request, pending);
         } else if (request.kind() == ClientRequest.Kind.PROPOSAL) {
             cluster.proposals.proposed(request);
-            node.replica().propose(request.body(), outcome -> answer(node, request, pending, outcome));
+            Optional<NodeApplication> application = Optional.ofNullable(node.application());
+            application.ifPresent(NodeApplication::onProposing);
+            node.replica().propose(request.body(), outcome -> {
+                application.ifPresent(NodeApplication::onProposalEnded);
+                answer(node, request, pending, outcome);
+            });
         } else if (request.kind() == ClientRequest.Kind.READ) {
             node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
         } else {

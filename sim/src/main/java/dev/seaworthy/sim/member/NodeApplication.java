@@ -56,6 +56,7 @@ final class NodeApplication implements NodeHost {
     private final Map<StateWorkers.Lane, Long> steps = new TreeMap<>();
     private boolean previousCode;
     private HostedApplication hosted;
+    private int pendingProposals;
 
     /** The term in which the last chunk of a snapshot arrived. */
     private long snapshotTerm;
@@ -75,6 +76,7 @@ final class NodeApplication implements NodeHost {
 
     /** Creates the application of a process that starts, and returns the state that the oracles compare. */
     MonitoredMachine start() {
+        pendingProposals = 0;
         if (database != null) {
             hosted = database.start(previousCode);
             return new MonitoredMachine(hosted, node.place(), world);
@@ -115,6 +117,15 @@ final class NodeApplication implements NodeHost {
                         ? each
                         : new StoppableExtension(each, driver::isStopped))
                 .toList();
+    }
+
+    void onProposing() {
+        // The replica's own proposal for timers may wait among those of clients.
+        driver.onProposing(++pendingProposals + 1);
+    }
+
+    void onProposalEnded() {
+        pendingProposals--;
     }
 
     boolean runsPreviousCode() {

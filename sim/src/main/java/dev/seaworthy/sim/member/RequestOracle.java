@@ -61,7 +61,7 @@ final class RequestOracle {
             return ofCluster;
         } else if (Cause.MEMBER_UNHEARD.name().equals(reply.reason()) && !cluster.service.allServe(arrivedNanos)) {
             return "a broken member may run a release without the feature";
-        } else if (request.kind() == ClientRequest.Kind.PROPOSAL && cluster.logLoad.fullNanos() >= arrivedNanos
+        } else if (request.kind() == ClientRequest.Kind.PROPOSAL && lastFullNanos() >= arrivedNanos
                 || meetsLimit
                 || isAtLimit()) {
             return "a queue or a budget is exhausted";
@@ -76,6 +76,12 @@ final class RequestOracle {
         return (server == null ? ofReplicaNanos : server.limits().calls().timeoutNanos()) < boundNanos()
                 ? "its timeout is below the bound"
                 : null;
+    }
+
+    private long lastFullNanos() {
+        return Math.max(
+                cluster.logLoad.fullNanos(),
+                cluster.application == null ? Long.MIN_VALUE : cluster.application.overloadedNanos);
     }
 
     private boolean isAtLimit() {

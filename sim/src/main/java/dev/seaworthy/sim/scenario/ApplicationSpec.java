@@ -12,6 +12,7 @@ import java.util.List;
  * @param oldNodes the nodes that begin with version 1, and gain one with each restart. Ignored if members may be
  *     removed, because an old node that is added after an upgrade halts
  * @param durable whether it keeps its state in files; null for no
+ * @param stamps whether leaders stamp its entries, if it is in memory; null for no
  */
 public record ApplicationSpec(
         int eventsMax,
@@ -21,7 +22,8 @@ public record ApplicationSpec(
         long delayNanosMax,
         int subscribers,
         List<Integer> oldNodes,
-        Boolean durable) {
+        Boolean durable,
+        Boolean stamps) {
     /** The version of all other nodes. */
     public static final int NEWEST_VERSION = 3;
 

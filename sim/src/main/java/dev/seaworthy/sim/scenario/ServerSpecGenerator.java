@@ -124,7 +124,8 @@ final class ServerSpecGenerator {
                         .filter(any -> random.chance(40))
                         .boxed()
                         .toList(),
-                random.between(1, 4) == 4 ? true : null);
+                random.between(1, 4) == 4 ? true : null,
+                random.chance(50) ? true : null);
     }
 
     private CompactionPolicy compaction() {

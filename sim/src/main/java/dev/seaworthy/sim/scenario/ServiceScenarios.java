@@ -2,6 +2,7 @@ package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +13,9 @@ public final class ServiceScenarios {
     private static final String ON_DISK = " on disk";
     private static final int ON_DISK_PERCENT = 30;
     private static final int SERVED_PERCENT = 70;
+    private static final int FEW_ANSWERS_PERCENT = 40;
+    private static final int SHORT_LOG_PERCENT = 30;
+    private static final int EARLY_UPGRADE_PERCENT = 30;
     private static final int GROUPS_ON_DISK_MAX = 3;
 
     /** The code with which a cluster begins. */
@@ -63,10 +67,23 @@ public final class ServiceScenarios {
                 Portfolio.DEFAULT,
                 onDisk,
                 start != Start.NEW);
-        Scenario plain = ApplicationScenarios.withoutStore(
+        RecordDraft<Scenario> draft = ApplicationScenarios.withoutStore(
                         new RecordDraft<>(drawn), drawn, drawn.workload().clients())
-                .set("profile", profile(drawn.profile()))
-                .build();
+                .set("profile", profile(drawn.profile()));
+        if (dice.chance(FEW_ANSWERS_PERCENT)) {
+            // Sessions then end between the evaluation of their calls and the commit, which makes entries void.
+            draft.set("sessions.resultBytesMax", (long) dice.logUniform(200, 600));
+        }
+        if (dice.chance(SHORT_LOG_PERCENT)) {
+            draft.set("limits.uncommittedBytesMax", (long) dice.logUniform(1_000, 5_000));
+        }
+        if (start == Start.COMMANDS && dice.chance(EARLY_UPGRADE_PERCENT)) {
+            // The first command may then reach a leader that could switch, among members that cannot.
+            FaultPlan plan = FaultPlan.of(drawn, Hazards.ALL);
+            IntStream.range(1, drawn.voters()).forEach(node -> plan.at(1, FaultKind.UPGRADE, null, node, 1));
+            draft.set("faults", plan.faults());
+        }
+        Scenario plain = draft.build();
         return dice.chance(SERVED_PERCENT) ? ApplicationScenarios.behindServer(plain) : plain;
     }
 

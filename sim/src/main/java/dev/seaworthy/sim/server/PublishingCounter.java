@@ -25,6 +25,11 @@ record PublishingCounter(CounterMachine counter, Environment world, int version,
     private static final List<ActionKind> REMOVALS =
             List.of(ActionKind.REMOVE, ActionKind.REPLACE, ActionKind.SWAP, ActionKind.REPLACE_UNREADY);
 
+    @Override
+    public boolean usesStamps(int clusterVersion) {
+        return Boolean.TRUE.equals(world.spec().application().stamps());
+    }
+
     /** Returns the version of a process that starts, and tells it to the oracles. */
     static int startVersion(Environment world, int node, int incarnation) {
         boolean keepsMembers = world.spec().memberPpm() == 0

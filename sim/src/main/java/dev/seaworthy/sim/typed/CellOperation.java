@@ -29,7 +29,7 @@ record CellOperation(
     static final String RETRY = "$retryTimer";
 
     /** A reply, as a client in any language would read it. */
-    record Answer(String status, JsonNode content) {
+    record Answer(long position, String status, JsonNode content) {
         private static final ObjectMapper JSON = new ObjectMapper();
 
         static Answer decode(byte[] reply) {
@@ -38,7 +38,7 @@ record CellOperation(
                 if (parts.size() != 3 || !parts.get(0).isIntegralNumber()) {
                     throw new IOException("it is no reply");
                 }
-                return new Answer(parts.get(1).asText(), parts.get(2));
+                return new Answer(parts.get(0).asLong(), parts.get(1).asText(), parts.get(2));
             } catch (IOException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);
             }
@@ -53,7 +53,7 @@ record CellOperation(
 
         @Override
         public String toString() {
-            return status + " " + content;
+            return status + " " + content + " at position " + position;
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Follows the committed calls of {@link Cells}. It accepts any token, but each call must have seen the cell that the
@@ -29,9 +30,12 @@ final class CellSpecification implements Specification {
     /** By key, the cell after each index that has changed it. */
     private final TreeMap<String, TreeMap<Long, Cells.Cell>> cells = new TreeMap<>();
 
-    private final TreeSet<String> scheduled = new TreeSet<>();
+    /** The deadlines of the timers, in cluster time. */
+    private final TreeMap<String, Long> scheduled = new TreeMap<>();
+
     private final TreeSet<String> parked = new TreeSet<>();
     private long index;
+    private long nowNanos;
 
     /** What the current call has to publish. */
     private final List<String> events = new ArrayList<>();
@@ -87,6 +91,7 @@ final class CellSpecification implements Specification {
     @Override
     public void timed(long at, long timeNanos) {
         index = at;
+        nowNanos = timeNanos;
     }
 
     @Override
@@ -103,7 +108,7 @@ final class CellSpecification implements Specification {
         } else {
             isRight = answer.status().equals(failureOf(operation.action()));
         }
-        if (!isRight) {
+        if (!isRight || answer.position() != at) {
             wrong(operation, answer, at - 1);
         }
     }
@@ -126,7 +131,7 @@ final class CellSpecification implements Specification {
     private boolean onRetry(String timerId, CellOperation.Answer answer) {
         boolean wasParked = parked.contains(timerId);
         if (wasParked) {
-            schedule(timerId);
+            schedule(timerId, 0);
         }
         return answer.status().equals(OK) && answer.content().asBoolean() == wasParked;
     }
@@ -137,8 +142,9 @@ final class CellSpecification implements Specification {
         store(operation.key(), after);
         Cells.Action action = operation.action();
         if (action == Cells.Action.SCHEDULE || action == Cells.Action.SCHEDULE_FAILING) {
-            schedule(CellRules.timerId(operation.key(), action == Cells.Action.SCHEDULE_FAILING));
-        } else if (action == Cells.Action.CANCEL && scheduled.remove(CellRules.timerId(operation.key(), false))) {
+            schedule(CellRules.timerId(operation.key(), action == Cells.Action.SCHEDULE_FAILING), operation.amount());
+        } else if (action == Cells.Action.CANCEL
+                && scheduled.remove(CellRules.timerId(operation.key(), false)) != null) {
             changedTimers.add(CellRules.timerId(operation.key(), false));
         }
         return before.equals(CellOperation.Answer.cellOf(answer.content().path("before")))
@@ -147,9 +153,9 @@ final class CellSpecification implements Specification {
                 && !after.token().equals(CellRules.REPEATED_VALUE);
     }
 
-    private void schedule(String timerId) {
+    private void schedule(String timerId, int delayMillis) {
         parked.remove(timerId);
-        scheduled.add(timerId);
+        scheduled.put(timerId, nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis));
         changedTimers.add(timerId);
     }
 
@@ -181,8 +187,11 @@ final class CellSpecification implements Specification {
         events.clear();
         changedTimers.clear();
         String key = timerId.substring(timerId.indexOf(' ') + 1);
-        if (!scheduled.remove(timerId)) {
-            sink.report(AS_SPECIFIED, "UNEXPECTED_TIMER", "the timer '" + timerId + "' fires, but is not scheduled");
+        Long deadlineNanos = scheduled.remove(timerId);
+        if (deadlineNanos == null || deadlineNanos > nowNanos) {
+            sink.report(AS_SPECIFIED, "UNEXPECTED_TIMER", "the timer '" + timerId + "' fires, but is not due");
+        } else if (scheduled.values().stream().anyMatch(other -> other < deadlineNanos)) {
+            sink.report(AS_SPECIFIED, "TIMER_OUT_OF_ORDER", "the timer '" + timerId + "' overtakes an earlier one");
         } else if (timerId.equals(CellRules.timerId(key, true))) {
             parked.add(timerId);
         } else {

@@ -24,7 +24,9 @@ import java.util.function.Supplier;
 
 /** The service of {@link Cells} as the subject of one run. Not thread safe. */
 public final class ServiceSubject implements Subject {
-    private static final int HANGING_PPM = 250_000;
+    private static final int HANGING_PPM = 300_000;
+    private static final int SESSION_UNITS_MIN = 20;
+    private static final int SESSION_BYTES_MIN = 10_000;
 
     private final Scenario scenario;
     private final ServiceScenarios.Start start;
@@ -86,7 +88,11 @@ public final class ServiceSubject implements Subject {
     @Override
     public Script script(int client, WorkloadSpec spec, KeyedRandom draws) {
         int delayMillisMax = (int) Math.max(2, scenario.limits().electionTimeoutMaxNanos() / 1_000_000);
-        boolean hangs = new KeyedRandom(scenario.seed()).chance(HANGING_PPM, RandomStream.EVALUATION, 0, 1, 0);
+        // If a call outlasted its session, the client would repeat it forever.
+        boolean hangs = new KeyedRandom(scenario.seed()).chance(HANGING_PPM, RandomStream.EVALUATION, 0, 1, 0)
+                && (scenario.sessions() == null
+                        || scenario.sessions().sessionTtlNanos() / SESSION_UNITS_MIN >= scenario.progressUnitNanos()
+                                && scenario.sessions().resultBytesMax() >= SESSION_BYTES_MIN);
         return new CellScript(client, spec, draws, firstFreeVersion(), delayMillisMax, hangs);
     }
 
