@@ -12,7 +12,6 @@ import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +27,6 @@ public final class SimEvaluation {
 
     private final World world;
     private final int node;
-    private final BiConsumer<Long, Runnable> tasks;
     private final DrawSequence draws;
     private final EvaluationLimits limits;
     private final GroupMemory memory;
@@ -38,7 +36,6 @@ public final class SimEvaluation {
     public SimEvaluation(World world, int node, int incarnation) {
         this.world = world;
         this.node = node;
-        tasks = world.machine(node).tasksOfProcess();
         draws = world.draws(RandomStream.EVALUATION, node, incarnation);
         limits = limitsOf(world);
         memory = new GroupMemory(
@@ -101,6 +98,6 @@ public final class SimEvaluation {
     private void later(long delayNanos, Runnable action) {
         long nanos = draws.logUniform(
                 1_000, Math.max(1_000, world.scenario().limits().heartbeatNanos() / 10));
-        tasks.accept(delayNanos + nanos, action);
+        world.machine(node).tasksOfProcess().accept(delayNanos + nanos, action);
     }
 }

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.HandlerCall;
@@ -37,6 +38,7 @@ import java.util.function.Supplier;
 final class GroupHistory {
     private static final String OUTCOME = "Outcome";
     private static final int NOT_RECORDED = -1;
+    private static final int SESSION_ENTRY_BYTES = new SessionCommand.Open(0).encode().length;
 
     /** One operation of a client, over all its attempts. */
     private static final class Invocation {
@@ -92,7 +94,7 @@ final class GroupHistory {
     long upgradedNanos;
 
     /** When it last had more proposals without an outcome than may wait for their evaluation. */
-    long overloadedNanos = -1;
+    private long overloadedNanos = -1;
 
     private final int waitingCallsMax;
     private final HostCluster cluster;
@@ -103,7 +105,14 @@ final class GroupHistory {
     private final Map<List<Long>, Invocation> invocations = new LinkedHashMap<>();
     private final List<Proposal> proposed = new ArrayList<>();
     private final TreeMap<EntryId, Proposal> appended = new TreeMap<>();
+    /** By index, the sizes of the entries that a leader has appended. */
+    private final TreeMap<Long, Integer> uncommittedBytes = new TreeMap<>();
+
     private final List<Script> scripts = new ArrayList<>();
+
+    /** Whether leaders append more than what is proposed: a schema, or an outcome. */
+    private boolean hasLargerEntries;
+
     private int clients;
     private long timers;
 
@@ -194,17 +203,35 @@ final class GroupHistory {
 
     @SuppressWarnings("ReferenceEquality") // as below
     void onStamped(byte[] command, byte[] stamped) {
+        hasLargerEntries = true;
         proposed.stream().filter(it -> it.bytes == command).forEach(it -> it.payload = stamped);
     }
 
     @SuppressWarnings("ReferenceEquality") // equal commands of different attempts are different arrays
     void onAppended(LogEntry entry) {
+        uncommittedBytes.headMap(group.oracles.committedIndex(), true).clear();
+        uncommittedBytes.tailMap(entry.index(), true).clear();
+        uncommittedBytes.put(entry.index(), entry.payload().length);
         for (int i = proposed.size() - 1; i >= 0; i--) {
             if (proposed.get(i).payload == entry.payload()) {
                 appended.put(new EntryId(entry.term(), entry.index()), proposed.get(i));
                 return;
             }
         }
+    }
+
+    /** Whether the leader of a service may have had to refuse a call that has arrived at this time. */
+    boolean isOverloaded(long arrivedNanos) {
+        return overloadedNanos >= arrivedNanos || isLogFull();
+    }
+
+    /** Whether such entries leave no room even for one that opens a session. */
+    private boolean isLogFull() {
+        long bytes = uncommittedBytes.tailMap(group.oracles.committedIndex(), false).values().stream()
+                .mapToLong(Integer::longValue)
+                .sum();
+        return hasLargerEntries
+                && bytes + SESSION_ENTRY_BYTES > cluster.spec.limits().uncommittedBytesMax();
     }
 
     /** An application has executed a command for the first time. */

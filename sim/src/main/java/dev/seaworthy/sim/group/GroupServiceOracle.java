@@ -157,7 +157,7 @@ final class GroupServiceOracle implements ReplicaSet {
         String excuse = model.excuse(node, arrivedNanos);
         return excuse == null
                         && (group.flooders > 0
-                                || group.history != null && group.history.overloadedNanos >= arrivedNanos
+                                || group.history != null && group.history.isOverloaded(arrivedNanos)
                                 || cluster.port(node).isOutOfBudget())
                 ? "a queue or a budget is exhausted"
                 : excuse;

@@ -53,7 +53,9 @@ public final class ApplicationCalls {
                 // Another cluster at these addresses may have a session with the same number.
                 done.accept(new GroupReply.Done<>(new Submitted(null, 0)));
             } else if (application != null
-                    && request.version() > application.view().version()) {
+                    && request.version() > application.view().version()
+                    // The application exists before its replica, whose opening can be postponed.
+                    && host.status(groupId).replica() != null) {
                 done.accept(versionRefusal(groupId, request.version(), application));
             } else {
                 propose(groupId, request, done);
