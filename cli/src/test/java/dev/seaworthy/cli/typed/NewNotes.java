@@ -26,13 +26,14 @@ interface NewNotes {
     void expire(long id);
 
     record Rules(Transaction tx) implements NewNotes {
+        static final int DAYS_MAX = 1_000;
         static final Table<Long, Note> NOTES = Table.of("notes", Long.class, Note.class);
         static final Service<NewNotes> SERVICE = Service.of(NewNotes.class, Rules::new, Notes.EXPIRED);
 
         @Override
         public Note write(String text, Duration life) {
-            if (tx.version() >= 2 && text.isBlank()) {
-                throw new RejectedException("a note needs a text");
+            if (life.isNegative() || life.toDays() > DAYS_MAX) {
+                throw new RejectedException("a note lives for at most " + DAYS_MAX + " days");
             }
             long id = tx.nextId("note");
             tx.schedule("expire " + id, life, NewNotes.class, notes -> notes.expire(id));
