@@ -54,7 +54,7 @@ public final class EmbeddedBench implements Callable<Integer> {
         List<HostProcesses> clusters = new ArrayList<>();
         try {
             for (GroupSystem system : systems) {
-                HostProcesses hosts = new HostProcesses(system, directory, jvmOptions);
+                HostProcesses hosts = new HostProcesses(system.javaArguments(), directory, jvmOptions);
                 clusters.add(hosts);
                 hosts.awaitLeader();
             }

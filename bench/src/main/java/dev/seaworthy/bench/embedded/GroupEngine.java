@@ -26,6 +26,11 @@ public interface GroupEngine {
     /** Whether this host leads the group. */
     boolean leads();
 
-    /** Makes a command durable on a majority, applies it to {@link PutState}, and reports whether that succeeded. */
+    /** Makes a command durable on a majority, applies it, and reports whether that succeeded. */
     void put(byte[] command, Consumer<Boolean> done);
+
+    /** Makes a linearizable query, and reports whether that succeeded. */
+    default void query(Consumer<Boolean> done) {
+        throw new UnsupportedOperationException("this system has no queries");
+    }
 }

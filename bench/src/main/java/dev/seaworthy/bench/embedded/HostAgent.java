@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Executes the benchmark's commands in a host process, one per line of standard input, and answers each with a line
@@ -24,6 +25,7 @@ public final class HostAgent {
     private final AtomicInteger inFlight = new AtomicInteger();
     private volatile int inFlightWanted;
     private volatile int valueBytes = PutState.VALUE_BYTES;
+    private volatile boolean sendsQueries;
 
     private HostAgent(GroupEngine engine) {
         this.engine = engine;
@@ -57,35 +59,44 @@ public final class HostAgent {
                 valueBytes = number;
                 yield number;
             }
+            case "queries" -> {
+                sendsQueries = number != 0;
+                yield number;
+            }
             case "committed" -> committed.get();
             case "failures" -> failures.get();
             default -> throw new IllegalArgumentException("unknown command: " + command);
         };
     }
 
-    /** Each committed put starts the next one. This starts the first ones, and those after a failure. */
+    /** Each successful call starts the next one. This starts the first ones, and those after a failure. */
     private void scan() {
         while (true) {
             for (int missing = inFlightWanted - inFlight.get(); missing > 0 && engine.leads(); missing--) {
                 inFlight.incrementAndGet();
-                put();
+                call();
             }
             LockSupport.parkNanos(SCAN_NANOS);
         }
     }
 
-    private void put() {
-        engine.put(PutState.command(numbers.incrementAndGet(), valueBytes), succeeded -> {
+    private void call() {
+        Consumer<Boolean> done = succeeded -> {
             if (succeeded) {
                 committed.incrementAndGet();
             } else {
                 failures.incrementAndGet();
             }
             if (succeeded && inFlight.get() <= inFlightWanted) {
-                put();
+                call();
             } else {
                 inFlight.decrementAndGet();
             }
-        });
+        };
+        if (sendsQueries) {
+            engine.query(done);
+        } else {
+            engine.put(PutState.command(numbers.incrementAndGet(), valueBytes), done);
+        }
     }
 }

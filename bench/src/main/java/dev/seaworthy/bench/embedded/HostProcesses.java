@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Three processes of a system, each with a {@link HostAgent}. They end with this one. */
-final class HostProcesses implements AutoCloseable {
+public final class HostProcesses implements AutoCloseable {
     static final int HOSTS = 3;
     private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -23,8 +23,8 @@ final class HostProcesses implements AutoCloseable {
     private final Path root;
     private final List<Host> hosts = new ArrayList<>();
 
-    HostProcesses(GroupSystem system, Path directory, List<String> jvmOptions) throws IOException {
-        List<String> main = system.javaArguments();
+    /** @param main the arguments of {@code java} that start a host, up to its {@link GroupEngine.Place} */
+    public HostProcesses(List<String> main, Path directory, List<String> jvmOptions) throws IOException {
         root = Files.createTempDirectory(directory.toAbsolutePath(), "embedded-bench");
         List<HostPort> ports = LoopbackPorts.free(HOSTS);
         for (int index = 0; index < HOSTS; index++) {
@@ -46,7 +46,7 @@ final class HostProcesses implements AutoCloseable {
     }
 
     /** Gives all hosts a command at once, and returns the sum of their answers. */
-    long ask(String command) throws IOException {
+    public long ask(String command) throws IOException {
         for (Host host : hosts) {
             Writer in = host.process().outputWriter(StandardCharsets.UTF_8);
             in.write(command + "\n");
@@ -69,7 +69,8 @@ final class HostProcesses implements AutoCloseable {
         throw new IOException("a host has ended: " + Files.readString(host.log()));
     }
 
-    void awaitLeader() throws IOException, InterruptedException {
+    /** Waits until exactly one host leads. */
+    public void awaitLeader() throws IOException, InterruptedException {
         long begun = System.nanoTime();
         while (ask("leaders") != 1) {
             if (System.nanoTime() - begun > TIMEOUT_NANOS) {

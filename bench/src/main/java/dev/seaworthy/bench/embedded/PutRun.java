@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param stolenShare the part of the processors' time that the machine's host took
  */
-record PutRun(long puts, double seconds, long failures, ResourceUsage usage, double stolenShare) {
+public record PutRun(long puts, double seconds, long failures, ResourceUsage usage, double stolenShare) {
     private static final int RAMP_MILLIS = 500;
 
     /** Processes that use less of a processor than this have finished their compactions. */
@@ -25,6 +25,12 @@ record PutRun(long puts, double seconds, long failures, ResourceUsage usage, dou
     static PutRun measure(HostProcesses hosts, int valueBytes, int inFlight, int seconds)
             throws IOException, InterruptedException {
         hosts.ask("value " + valueBytes);
+        return measure(hosts, inFlight, seconds);
+    }
+
+    /** The same with the load that the hosts were last set to. */
+    public static PutRun measure(HostProcesses hosts, int inFlight, int seconds)
+            throws IOException, InterruptedException {
         hosts.ask("load " + inFlight);
         TimeUnit.MILLISECONDS.sleep(RAMP_MILLIS);
         long failedBefore = hosts.ask("failures");
@@ -56,7 +62,8 @@ record PutRun(long puts, double seconds, long failures, ResourceUsage usage, dou
         } while (ResourceUsage.of(hosts.pids()).since(before).cpuSeconds() > IDLE_CORES_MAX * IDLE_CHECK_MILLIS / 1e3);
     }
 
-    double perSecond() {
+    /** The successful calls per second. */
+    public double perSecond() {
         return puts / seconds;
     }
 

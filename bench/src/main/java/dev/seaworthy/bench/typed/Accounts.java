@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.typed;
 
+import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Transaction;
@@ -10,6 +11,9 @@ interface Accounts {
 
     Account deposit(String name, long amount);
 
+    @Query
+    long balance(String name);
+
     record Rules(Transaction tx) implements Accounts {
         static final Table<String, Account> ACCOUNTS = Table.of("accounts", String.class, Account.class);
         static final Service<Accounts> SERVICE = Service.of(Accounts.class, Rules::new);
@@ -18,6 +22,11 @@ interface Accounts {
         public Account deposit(String name, long amount) {
             Account before = tx.get(ACCOUNTS, name).orElse(new Account(0, 0));
             return tx.put(ACCOUNTS, name, new Account(before.balance() + amount, before.deposits() + 1));
+        }
+
+        @Override
+        public long balance(String name) {
+            return tx.get(ACCOUNTS, name).map(Account::balance).orElse(0L);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.seaworthy.bench.typed;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seaworthy.bench.machine.MachineCpuTime;
 import dev.seaworthy.bench.machine.Spread;
 import dev.seaworthy.bench.machine.Turns;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,9 +32,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Commands per second of a typed service and of the same one in bytes, in memory and on LevelDB."
-                + " Three members and their caller share this JVM.")
+                + " Three members and their caller share this JVM. With --against, compares the typed service"
+                + " with another release instead, each on three processes.")
 public final class TypedBench implements Callable<Integer> {
-    private static final int ACCOUNTS = 100_000;
+    static final int ACCOUNTS = 100_000;
     private static final int IN_FLIGHT = 256;
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Where to write; default: the current directory.")
@@ -40,13 +44,23 @@ public final class TypedBench implements Callable<Integer> {
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For each service; default: 30.")
     private int warmUpSeconds = 30;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of three seconds for each service; default: 9.")
-    private int runs = 9;
+    @Option(names = "--runs", paramLabel = "N", description = "For each service; default: 9, or 5 with --against.")
+    private Integer runs;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of each run; default: 3, or 2 with --against.")
+    private Integer seconds;
+
+    @ArgGroup(exclusive = false)
+    private ReleaseComparison comparison;
 
     private interface Deposits extends Function<String, CompletableFuture<?>> {}
 
     @Override
     public Integer call() throws Exception {
+        if (comparison != null) {
+            comparison.run(directory, warmUpSeconds, requireNonNullElse(runs, 5), requireNonNullElse(seconds, 2));
+            return 0;
+        }
         compare(
                 "in memory",
                 (id, it) -> it.stateMachine(Accounts.Rules.SERVICE.inMemory()),
@@ -75,7 +89,8 @@ public final class TypedBench implements Callable<Integer> {
                     });
             Turns.take(warmUpSeconds, services, it -> rateOf(it.get(), 1));
             MachineCpuTime before = MachineCpuTime.now();
-            List<List<Double>> rates = Turns.take(runs, services, it -> rateOf(it.get(), 3));
+            List<List<Double>> rates = Turns.take(
+                    requireNonNullElse(runs, 9), services, it -> rateOf(it.get(), requireNonNullElse(seconds, 3)));
             System.out.printf(
                     Locale.ROOT,
                     "%s: typed %,.0f, bytes %,.0f commands/s; ratio %s; CPU steal %.0f %%%n",

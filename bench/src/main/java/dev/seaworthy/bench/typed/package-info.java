@@ -1,2 +1,2 @@
-/** A typed service beside the same service in bytes. */
+/** A typed service beside the same service in bytes, or on another release. */
 package dev.seaworthy.bench.typed;
