@@ -10,7 +10,6 @@ import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
-import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.HandlerCall;
@@ -38,7 +37,6 @@ import java.util.function.Supplier;
 final class GroupHistory {
     private static final String OUTCOME = "Outcome";
     private static final int NOT_RECORDED = -1;
-    private static final int SESSION_ENTRY_BYTES = new SessionCommand.Open(0).encode().length;
 
     /** One operation of a client, over all its attempts. */
     private static final class Invocation {
@@ -93,7 +91,7 @@ final class GroupHistory {
     /** When the version last rose. */
     long upgradedNanos;
 
-    /** When it last had more proposals without an outcome than may wait for their evaluation. */
+    /** When a proposal has last met a full queue of calls, or a full log. */
     private long overloadedNanos = -1;
 
     private final int waitingCallsMax;
@@ -222,16 +220,17 @@ final class GroupHistory {
 
     /** Whether the leader of a service may have had to refuse a call that has arrived at this time. */
     boolean isOverloaded(long arrivedNanos) {
-        return overloadedNanos >= arrivedNanos || isLogFull();
+        return overloadedNanos >= arrivedNanos;
     }
 
-    /** Whether such entries leave no room even for one that opens a session. */
-    private boolean isLogFull() {
+    /** Whether stamps or outcomes leave no room in the leader's log for this proposal. */
+    private boolean exceedsWindow(Proposal proposal) {
         long bytes = uncommittedBytes.tailMap(group.oracles.committedIndex(), false).values().stream()
                 .mapToLong(Integer::longValue)
                 .sum();
         return hasLargerEntries
-                && bytes + SESSION_ENTRY_BYTES > cluster.spec.limits().uncommittedBytesMax();
+                && bytes > 0
+                && bytes + proposal.payload.length > cluster.spec.limits().uncommittedBytesMax();
     }
 
     /** An application has executed a command for the first time. */
@@ -315,6 +314,7 @@ final class GroupHistory {
     void onOutcome(Proposal proposal, ProposalOutcome outcome) {
         proposed.remove(proposal);
         proposal.refused = outcome instanceof ProposalOutcome.Refused;
+        overloadedNanos = proposal.refused && exceedsWindow(proposal) ? cluster.world.now() : overloadedNanos;
         checkExact(proposal);
         if (outcome instanceof ProposalOutcome.Committed committed) {
             group.oracles.acknowledged(committed.id().index(), committed.id().term());

@@ -8,13 +8,13 @@ import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Follows the committed calls of {@link Cells}. It accepts any token, but each call must have seen the cell that the
@@ -155,7 +155,7 @@ final class CellSpecification implements Specification {
 
     private void schedule(String timerId, int delayMillis) {
         parked.remove(timerId);
-        scheduled.put(timerId, nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis));
+        scheduled.put(timerId, nowNanos + Duration.ofMillis(delayMillis).toNanos());
         changedTimers.add(timerId);
     }
 

@@ -260,6 +260,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("167ba1e3019e58b54c09e8b0bedb6aeb", digest.hex());
+        assertEquals("54d6fa672ff31d2fb330e8d0809ce21f", digest.hex());
     }
 }

@@ -38,6 +38,7 @@ class ScenarioSchemaTest {
             "server",
             "transferAtRest",
             "durable",
+            "stamps",
             "shape",
             "trigger",
             "slowTurnsPpm",

@@ -10,6 +10,7 @@ import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.sim.testing.SeededSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.SimulationResult;
+import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Service;
@@ -20,12 +21,14 @@ import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.Version;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import org.junit.jupiter.api.Tag;
@@ -245,11 +248,12 @@ class ServiceMistakesTest {
     }
 
     @Test
-    void upgradePassesOnlyIfNewBehaviorWaitsForItsVersion() {
+    void upgradeAmongCommandsPassesOnlyIfNewBehaviorWaitsForItsVersion() {
         Service<Bank> old = Service.of(Bank.class, Rules::new);
         assertPasses(simulation(NewBank.class, NewRules::new)
                 .calls((bank, turn) -> bank.close("ann"))
-                .upgradingFrom(old));
+                .upgradingFrom(old)
+                .replicatingCommands());
 
         Function<Transaction, NewBank> eager = tx -> new NewRules(tx) {
             @Override
@@ -257,7 +261,87 @@ class ServiceMistakesTest {
                 return amount - 1;
             }
         };
-        assertFinds(simulation(NewBank.class, eager).upgradingFrom(old), "does not wait for the cluster's version");
+        assertFinds(
+                simulation(NewBank.class, eager).upgradingFrom(old).replicatingCommands(),
+                "does not wait for the cluster's version");
+    }
+
+    @Test
+    void correctionWithoutAVersionPassesWithAWarning() {
+        Service<Bank> faulty = Service.of(Bank.class, tx -> new Rules(tx) {
+            @Override
+            long credit(long amount) {
+                return amount * amount / amount;
+            }
+        });
+        ServiceSimulation<Bank> corrected = simulation(Bank.class, Rules::new)
+                .invariant("balanced", ServiceMistakesTest::isBalanced)
+                .specification(ServiceMistakesTest::plain)
+                .upgradingFrom(faulty);
+
+        assertPasses(corrected);
+        assertWarns(corrected, "transfer behaves differently in the earlier code");
+    }
+
+    @Test
+    void invariantThatTheEarlierCodeBreaksIsFound() {
+        Service<Bank> careless = Service.of(Bank.class, tx -> new Rules(tx) {
+            @Override
+            long credit(long amount) {
+                return amount + 1;
+            }
+        });
+        assertFinds(
+                simulation(Bank.class, Rules::new)
+                        .invariant("balanced", ServiceMistakesTest::isBalanced)
+                        .upgradingFrom(careless),
+                "'balanced' does not hold after transfer");
+    }
+
+    /** Its clause turns every bug into a business error. */
+    interface Holds {
+        void hold(int seat);
+
+        @OnTimer
+        void expire(int seat) throws RuntimeException;
+    }
+
+    private record HoldRules(Transaction tx, Supplier<RuntimeException> failure) implements Holds {
+        @Override
+        public void hold(int seat) {
+            tx.schedule("expire " + seat, Duration.ofMillis(10), Holds.class, it -> it.expire(seat));
+        }
+
+        @Override
+        public void expire(int seat) {
+            throw failure.get();
+        }
+    }
+
+    private static ServiceSimulation<Holds> expiringWith(Supplier<RuntimeException> failure) {
+        return ServiceSimulation.of(Service.of(Holds.class, tx -> new HoldRules(tx, failure)))
+                .calls((holds, turn) -> holds.hold((int) turn.below(9)));
+    }
+
+    @Test
+    void bugInATimerFailsTheTestWhateverItsClause() {
+        assertFinds(expiringWith(IllegalStateException::new), "expire\\(\\d\\) threw java.lang.IllegalStateException");
+    }
+
+    @Test
+    void businessErrorOfATimerIsAWarning() {
+        assertWarns(expiringWith(() -> new RejectedException("gone")), "expire has thrown a business error");
+    }
+
+    private static void assertWarns(ServiceSimulation<?> service, String text) {
+        List<String> warnings = new ArrayList<>();
+        SimulationResult result = service.inOneGroup()
+                .withoutScratchChecks()
+                .seeds(1, 3)
+                .onWarning(warnings::add)
+                .run();
+        assertTrue(result.isClean(), result::toString);
+        assertTrue(warnings.stream().anyMatch(it -> it.contains(text)), warnings::toString);
     }
 
     @Test

@@ -44,6 +44,7 @@ final class Dispatcher {
         state = stored;
         changedBytes = 0;
         hasCommands = stored.position() > 0;
+        schemaIndex = 0;
     }
 
     boolean hasCommands() {
