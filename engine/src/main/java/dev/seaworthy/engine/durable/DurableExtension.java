@@ -64,11 +64,15 @@ final class DurableExtension implements ExternalState {
         receiver = new CheckpointReceiver(host, ports, scheduler, transfers);
     }
 
+    /** Closing a database waits for the jobs of its lanes, but an evaluator's query may never return. */
     private QueryQueue newQueryQueue() {
         return new QueryQueue(
                 host,
                 new DatabaseQueries(host, database, batches, ports.observer()),
-                evaluation.withWorkers((work, done) -> ports.workers().submit(StateWorkers.Lane.QUERY, work, done)),
+                batches.evaluator() != null
+                        ? evaluation
+                        : evaluation.withWorkers(
+                                (work, done) -> ports.workers().submit(StateWorkers.Lane.QUERY, work, done)),
                 limits.waitingQueriesMax(),
                 limits.runningQueriesMax());
     }
