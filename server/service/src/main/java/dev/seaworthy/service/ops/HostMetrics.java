@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class HostMetrics {
     /** What {@link Meters} records beyond these concerns a single replica or the store. */
     private static final Pattern OF_HOSTS = Pattern.compile("grpc_server_.*|seaworthy_(host_.*|certificate_.*"
-            + "|client_connections.*|refused_connections|durable_(?!synced_index).*)");
+            + "|client_connections.*|refused_connections|service_.*|durable_(?!synced_index).*)");
 
     private static final long STATUS_MILLIS = 2_000;
     private static final String CONTENTS = "there are /livez, /readyz, /health and /metrics\n";
