@@ -12,6 +12,8 @@ import dev.seaworthy.service.ops.Meters;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.util.Locale;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class EvaluationRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EvaluationRuntime.class);
+
+    /** The packages whose frames lie between the rules and an exception that they have caused. */
+    private static final Pattern LIBRARY = Pattern.compile("(java|jdk|com\\.fasterxml|dev\\.seaworthy\\.typed)\\.");
 
     private final long nodeId;
     private final ElasticPool pool;
@@ -64,8 +69,11 @@ public final class EvaluationRuntime implements AutoCloseable {
 
     private JobRunner workers(Executor replica) {
         return (work, done) -> pool.executeUnlessShutDown(() -> {
-            work.run();
-            replica.execute(done);
+            try {
+                work.run();
+            } finally {
+                replica.execute(done);
+            }
         });
     }
 
@@ -77,16 +85,28 @@ public final class EvaluationRuntime implements AutoCloseable {
         String line = subject + ": " + (isTimer ? "the timer \"" + oneLine(failure.timerId()) + "\", a" : "a")
                 + " call of " + failure.method() + (isTimer ? "," : "") + " had no effect: "
                 + oneLine(failure.description())
-                + (isTimer ? ". ServiceClient.parkedTimers lists it, and retryTimer runs it again" : "");
-        String kind =
-                failure.thrown() == null ? cause : failure.thrown().getClass().getName();
+                + (isTimer ? ". ServiceClient.parkedTimers lists it, and retryTimer runs it again" : "")
+                + (failure.cause() == CallFailure.Cause.REJECTED ? ", unless too many timers are parked" : "");
+        String kind = failure.thrown() == null ? cause : kindOf(failure.thrown());
         errors.say(failure.method() + isTimer + kind, line, text -> log(text, failure.thrown()));
+    }
+
+    /** Its class and its place in the user's code, so that a frequent bug does not keep another out of the log. */
+    private static String kindOf(Throwable thrown) {
+        try {
+            return thrown.getClass().getName()
+                    + Stream.of(thrown.getStackTrace())
+                            .filter(it -> !LIBRARY.matcher(it.getClassName()).lookingAt())
+                            .findFirst();
+        } catch (Throwable inItsMethods) {
+            return thrown.getClass().getName();
+        }
     }
 
     private static void log(String text, Throwable thrown) {
         try {
             LOG.error(text, thrown);
-        } catch (RuntimeException | StackOverflowError inItsMethods) {
+        } catch (Throwable inItsMethods) {
             // The exception is the user's code, too.
             LOG.error(text);
         }
