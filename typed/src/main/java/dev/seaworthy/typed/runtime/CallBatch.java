@@ -6,6 +6,7 @@ import dev.seaworthy.typed.store.State;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,13 +46,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
 
     @Override
     public byte[] evaluate(Evaluator.Call call) {
-        if (changedTimers.contains(call.timerId())) {
-            return null;
-        }
-        Evaluation evaluation = new Evaluation(call);
-        CallOutcome outcome = evaluation.run();
-        outcome.timerIds().forEach(changedTimers::add);
-        return outcome.encode();
+        return changedTimers.contains(call.timerId()) ? null : new Evaluation(call).run();
     }
 
     @Override
@@ -70,8 +65,10 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             this.call = call;
         }
 
-        CallOutcome run() {
+        byte[] run() {
             byte[] request = begin();
+            State before = state;
+            Map<byte[], byte[]> ofLibrary = new TreeMap<>(changes);
             ContainedCall contained = new ContainedCall(definition, control, request, call.timerId());
             Execution.Result result;
             if (call.timedOut()) {
@@ -81,13 +78,26 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                 result = contained.run(state, call.seed(), this::refusalOf);
                 report(contained, result);
             }
+            try {
+                return end(contained, result, request);
+            } catch (OutOfMemoryError noRoomForCopy) {
+                changes.clear();
+                changes.putAll(ofLibrary);
+                result = contained.fail(before, Failures.thrown(contained.method, call.timerId(), noRoomForCopy));
+                report(contained, result);
+                return end(contained, result, request);
+            }
+        }
+
+        /** Moves to the state after the call, and returns its outcome. */
+        private byte[] end(ContainedCall contained, Execution.Result result, byte[] request) {
             state = result.state();
             changes.putAll(result.changes());
             if (contained.failure != null && call.timerId() != null) {
                 write(tx -> new ParkedTimers(tx).park(contained.failure, request));
             }
             state = new State(state.rows(), isEarly ? 0 : state.position(), state.version(), state.epochMillis());
-            return new CallOutcome(
+            CallOutcome outcome = new CallOutcome(
                     contained.method,
                     call.timerId(),
                     isEarly,
@@ -97,6 +107,9 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     state.rows().digest(),
                     result.effects(),
                     Reply.withoutPosition(result.reply()));
+            byte[] bytes = outcome.encode();
+            outcome.timerIds().forEach(changedTimers::add);
+            return bytes;
         }
 
         /** Moves to the version and the time of the call, and returns its request. */

@@ -1,15 +1,18 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.typed.store.RowCursor;
 import dev.seaworthy.typed.store.Rows;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
- * Connects the calls of one worker with the replica, which watches their progress and can cancel them. The methods that
- * begin with {@code on} are for the worker; the others are thread-safe.
+ * Connects the calls of one worker with the replica, which watches their progress and can cancel them. Only
+ * {@link #progress}, {@link #isCancelled}, {@link #cancel} and {@link #timeOut} are for other threads than the worker.
  */
 class CallControl {
     /** For commands that every replica runs: their result must not depend on its speed or its heap. */
@@ -19,11 +22,20 @@ class CallControl {
 
         @Override
         void onProgress() {}
+
+        @Override
+        <T> T fromDatabase(Supplier<T> read) {
+            return read.get();
+        }
     };
 
     private final AtomicLong progress = new AtomicLong();
     private volatile boolean cancelled;
+
+    // Used by the worker.
     private HeapGuard heap;
+    private StoreException databaseFailure;
+    private boolean wasInterrupted;
 
     // Guarded by this object's lock. The thread is null between calls.
     private Thread thread;
@@ -36,15 +48,33 @@ class CallControl {
         method = name;
         timerId = ofTimer;
         heap = new HeapGuard();
+        wasInterrupted = thread.isInterrupted();
     }
 
     synchronized void onCallEnded() {
         thread = null;
         onReturn.run();
         onReturn = () -> {};
-        if (cancelled) {
-            // The cancellation must not interrupt whatever this thread does next.
+        if (!wasInterrupted) {
+            // Neither a cancellation nor the rules may interrupt whatever this thread does next.
             boolean unused = Thread.interrupted();
+        }
+    }
+
+    /** Reads stored bytes, without any of the user's code. */
+    <T> T fromDatabase(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (StoreException e) {
+            databaseFailure = e;
+            throw e;
+        }
+    }
+
+    /** Throws the failure of such a read, whatever the rules have made of it. */
+    void requireIntactDatabase() {
+        if (databaseFailure != null) {
+            throw databaseFailure;
         }
     }
 
@@ -59,8 +89,9 @@ class CallControl {
         progress.lazySet(progress.get() + 1);
     }
 
-    /** Returns the row, which is null at the end of a scan. */
-    Map.Entry<byte[], byte[]> onScanned(Map.Entry<byte[], byte[]> row) {
+    /** Returns the next row of a scan; null at its end. */
+    Map.Entry<byte[], byte[]> next(RowCursor cursor) {
+        Map.Entry<byte[], byte[]> row = fromDatabase(cursor::next);
         if (row != null) {
             onProgress();
             onRead(row.getKey(), row.getValue());

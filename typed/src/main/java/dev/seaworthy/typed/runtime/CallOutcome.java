@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,28 +83,36 @@ public record CallOutcome(
                 .filter(Objects::nonNull);
     }
 
+    /** Copies the rows only once, because they can take a large part of the heap. */
     byte[] encode() {
-        return Encodable.toBytes(out -> {
+        byte[] head = Encodable.toBytes(out -> {
             out.writeByte(FORMAT);
             out.writeByte((timerId == null ? 0 : TIMER) | (isEarly ? EARLY : 0));
             out.writeUTF(method);
             if (timerId != null) {
                 Encodable.writeString(out, timerId);
             }
-            out.writeInt(version);
-            out.writeLong(epochMillis);
-            out.writeInt(changes.size());
-            for (Change change : changes) {
-                Encodable.writeBytes(out, change.key());
-                Encodable.writeBytes(out, change.value());
-            }
-            out.writeLong(digest);
-            out.writeInt(effects.size());
+        });
+        byte[] ofEffects = Encodable.toBytes(out -> {
             for (Effect effect : effects) {
                 effect.writeTo(out);
             }
-            out.write(reply);
         });
+        int length = head.length + 3 * Integer.BYTES + 2 * Long.BYTES + ofEffects.length + reply.length;
+        for (Change change : changes) {
+            length += 2 * Integer.BYTES + change.key().length + change.value().length;
+        }
+        ByteBuffer out = ByteBuffer.allocate(length);
+        out.put(head).putInt(version).putLong(epochMillis).putInt(changes.size());
+        for (Change change : changes) {
+            out.putInt(change.key().length).put(change.key());
+            out.putInt(change.value().length).put(change.value());
+        }
+        return out.putLong(digest)
+                .putInt(effects.size())
+                .put(ofEffects)
+                .put(reply)
+                .array();
     }
 
     /** Reads what {@link #encode} has written. */

@@ -58,18 +58,21 @@ final class ContainedCall {
             return fail(state, Failures.stuck(method, timerId));
         }
         control.onCallBegun(method, timerId);
+        Execution.Result result;
         try {
-            return decodeAndRun(state, seed, precondition);
-        } catch (StoreException ofDatabase) {
-            // One that the rules throw themselves arrives as the cause of another exception.
-            throw ofDatabase;
+            // A cancellation before the beginning has interrupted no thread.
+            control.requireWanted();
+            result = decodeAndRun(state, seed, precondition);
         } catch (RulesFailedException e) {
-            return fail(state, Failures.thrown(method, timerId, e.getCause()));
-        } catch (RuntimeException | Error e) {
-            return fail(state, Failures.thrown(method, timerId, e));
+            result = fail(state, Failures.thrown(method, timerId, e.getCause()));
+        } catch (Throwable e) {
+            // Other languages throw checked exceptions anywhere.
+            result = fail(state, Failures.thrown(method, timerId, e));
         } finally {
             control.onCallEnded();
         }
+        control.requireIntactDatabase();
+        return result;
     }
 
     private Execution.Result decodeAndRun(State state, StateDigest seed, Precondition precondition) {

@@ -8,6 +8,8 @@ import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Applies the entries of one replica to its state: outcomes, or the commands and timers of a cluster that has not
@@ -17,9 +19,13 @@ final class Dispatcher {
     /** Time stands still while the leader's clock is behind, unless by more than this. */
     private static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
 
+    /** A power of two. */
+    private static final int FAILED_TIMERS_LOGGED = 16;
+
     final Definition definition;
     final SchemaGuard schemas;
     private final CallObserver observer;
+    private final Map<String, Long> failedTimers = new TreeMap<>();
     private State state = State.EMPTY;
     private long changedBytes;
     private volatile boolean hasCommands;
@@ -106,12 +112,26 @@ final class Dispatcher {
                         context, call, new Digest().add(key).add(state.rows().digest()))
                 .thrown();
         if (thrown != null) {
-            System.getLogger(Dispatcher.class.getName())
-                    .log(
-                            System.Logger.Level.ERROR,
-                            "the timer " + call.method().name() + " at entry " + context.index() + " had no effect: "
-                                    + Failures.describe(thrown),
-                            thrown);
+            logFailedTimer(call.method().name(), context.index(), thrown);
+        }
+    }
+
+    /** A service may end every timer with a business error, so the log gets ever fewer of a method's failures. */
+    private void logFailedTimer(String method, long index, Exception thrown) {
+        long count = failedTimers.merge(method, 1L, Long::sum);
+        if (count > FAILED_TIMERS_LOGGED && Long.bitCount(count) > 1) {
+            return;
+        }
+        System.Logger log = System.getLogger(Dispatcher.class.getName());
+        String line = "the timer " + method + " at entry " + index + " had no effect: " + Failures.describe(thrown)
+                + (count < FAILED_TIMERS_LOGGED
+                        ? ""
+                        : " (failure " + count + " of this method; the next one logged is " + 2 * count + ")");
+        try {
+            log.log(System.Logger.Level.ERROR, line, thrown);
+        } catch (Throwable inItsMethods) {
+            // The exception is the user's code, too, and must not halt a replica only because it is logged.
+            log.log(System.Logger.Level.ERROR, line);
         }
     }
 

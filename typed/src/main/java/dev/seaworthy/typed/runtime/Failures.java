@@ -55,7 +55,7 @@ final class Failures {
         try {
             boolean isWrapper = thrown instanceof InvalidValueException && thrown.getCause() != null;
             return abbreviate(isWrapper ? thrown + ": " + thrown.getCause() : thrown.toString());
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             return thrown.getClass().getName();
         }
     }

@@ -15,6 +15,7 @@ final class HeapGuard {
     private static final int FREE_PART_MIN = 5;
 
     private long uncheckedBytes;
+    private long usedBytes;
     private long usedBytesMin = Long.MAX_VALUE;
 
     /** Cleared by the next collection; null before the first check. */
@@ -27,7 +28,7 @@ final class HeapGuard {
             return;
         }
         uncheckedBytes = 0;
-        if (sentinel != null && !sentinel.refersTo(null)) {
+        if (!wasCollected()) {
             return;
         }
         if (isExceeded()) {
@@ -41,9 +42,19 @@ final class HeapGuard {
         sentinel = new WeakReference<>(new Object());
     }
 
+    /** A collection that promotes the sentinel does not clear it, which is likely while a call keeps much. */
+    private boolean wasCollected() {
+        long previousBytes = usedBytes;
+        measure();
+        return sentinel == null || sentinel.refersTo(null) || usedBytes < previousBytes - CHECK_BYTES;
+    }
+
+    private void measure() {
+        usedBytes = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
     private boolean isExceeded() {
-        long usedBytes =
-                Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        measure();
         usedBytesMin = Math.min(usedBytesMin, usedBytes);
         return usedBytes > limitBytes();
     }

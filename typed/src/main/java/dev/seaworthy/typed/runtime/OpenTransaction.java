@@ -135,9 +135,9 @@ final class OpenTransaction implements Transaction {
         return sum;
     }
 
-    private byte[] read(byte[] key) {
+    byte[] read(byte[] key) {
         if (!Arrays.equals(key, lastKey)) {
-            lastValue = rows.get(key);
+            lastValue = guard.control.fromDatabase(() -> rows.get(key));
             lastKey = key;
             guard.control.onRead(key, lastValue);
         }
@@ -152,12 +152,12 @@ final class OpenTransaction implements Transaction {
             rows = rows.with(key, previous, value);
             changes.put(key, value);
             lastValue = value;
-            guard.control.onProgress();
         }
         return previous != null;
     }
 
     private void count(int size) {
+        guard.control.onProgress();
         bytes += size + Rows.OVERHEAD_BYTES;
         if (bytes > BYTES_MAX) {
             throw new LimitExceededException("the transaction", BYTES_MAX, "bytes");

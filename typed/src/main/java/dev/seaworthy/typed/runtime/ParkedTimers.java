@@ -54,7 +54,7 @@ record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
         TableFormat<String, String> table = TableFormat.PARKED;
         byte[] from = after.map(id -> Rows.successor(table.encodeKey(id))).orElse(table.prefix);
         RowCursor rows = tx.rows().scan(from, Rows.endOf(table.prefix), false);
-        return Stream.generate(() -> tx.guard.run(rows::next))
+        return Stream.generate(() -> tx.guard.run(() -> tx.guard.control.next(rows)))
                 .takeWhile(Objects::nonNull)
                 .limit(PAGE_LENGTH)
                 .map(it ->
@@ -65,7 +65,7 @@ record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
     @Override
     public boolean $retryTimer(String id) {
         return tx.guard.run(() -> {
-            byte[] row = tx.rows().get(TableFormat.PARKED.encodeKey(id));
+            byte[] row = tx.read(TableFormat.PARKED.encodeKey(id));
             return row != null
                     && tx.schedule(id, Duration.ZERO, Row.decode(id, row).request());
         });

@@ -95,7 +95,7 @@ record TableScan<K, V>(Source<K, V> source, byte[] lower, byte[] upper, boolean 
                     public boolean tryAdvance(Consumer<? super T> action) {
                         Optional<T> next = source.guard()
                                 .run(() -> Optional.ofNullable(
-                                                source.guard().control.onScanned(cursor.next()))
+                                                source.guard().control.next(cursor))
                                         .map(decode));
                         next.ifPresent(action);
                         return next.isPresent();
