@@ -89,9 +89,9 @@ public final class Service<S> {
     }
 
     /**
-     * The same service with another limit on the time of a call; by default 8 seconds. A call fails when it has neither
-     * scanned nor written a row for that long, or has run for 15 times that long. Other commands of its group wait
-     * meanwhile.
+     * The same service with another limit on the time of a call; by default 8 seconds. A call fails when it has not
+     * scanned, written or published anything for that long, or has run for 15 times that long. Other commands of its
+     * group wait meanwhile.
      *
      * @throws IllegalArgumentException if it is not positive
      */

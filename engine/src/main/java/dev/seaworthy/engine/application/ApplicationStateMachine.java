@@ -164,7 +164,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
     }
 
     private byte[] applyOutcome(long index, long timeNanos, ApplicationCommand.Outcome last) {
-        byte[] whole = view.outcomes().assemble(last);
+        InputStream whole = view.outcomes().assemble(last);
         view = view.withOutcomes(view.outcomes().after(last));
         EntryContext context = new EntryContext(new EntryContext.Entry(index, timeNanos, 1, null), view, limits);
         if (last.timerId() != null) {

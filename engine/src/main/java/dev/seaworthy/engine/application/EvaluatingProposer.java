@@ -281,6 +281,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             for (int i = 0; i < count; i++) {
                 QueuedCall call = batch.get(i);
                 call.outcome = result.outcomes().get(i);
+                call.heldBytes = call.outcome == null ? 0 : call.outcome.length;
                 if (call.outcome != null || call.timer == null) {
                     ended.add(call);
                 } else {

@@ -9,7 +9,8 @@ import dev.seaworthy.engine.host.ReadOutcome;
 
 /** Has workers answer the queries of an evaluator in memory, so that a slow one does not stop its replica. */
 final class InMemoryQueries implements ExternalState, QueryQueue.Source {
-    private static final int RUNNING_MAX = 64;
+    /** Few, because endless ones keep their threads, which all groups of a host share. */
+    private static final int RUNNING_MAX = 16;
 
     private final HostedApplication application;
     private final CommandPrefix prefix;

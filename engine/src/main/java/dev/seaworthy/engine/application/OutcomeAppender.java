@@ -32,7 +32,11 @@ final class OutcomeAppender {
         void onChainBroken();
     }
 
-    private record Appended(QueuedCall call, long index, long batch, long clusterNanos) {}
+    /** The log keeps entries in memory until they are applied, so a large outcome is not appended all at once. */
+    private static final int UNAPPLIED_PARTS_MAX = 16;
+
+    /** @param outcome null if it is too large to keep, so that the next batch has to wait until it is applied */
+    private record Appended(QueuedCall call, byte[] outcome, long index, long batch, long clusterNanos) {}
 
     private final ExtensionHost host;
     private final HostedApplication application;
@@ -74,12 +78,13 @@ final class OutcomeAppender {
     boolean acceptsBatch() {
         boolean isBehind = !pending.isEmpty()
                 && batches - pending.peek().batch() + 1 >= ports.limits().pendingBatchesMax();
+        isBehind |= !pending.isEmpty() && pending.peekLast().outcome() == null;
         return ready.isEmpty() && !broken && !isBehind;
     }
 
     List<Evaluator.Pending> pending() {
         return pending.stream()
-                .map(it -> new Evaluator.Pending(it.index(), it.call().outcome))
+                .map(it -> new Evaluator.Pending(it.index(), it.outcome()))
                 .toList();
     }
 
@@ -111,6 +116,9 @@ final class OutcomeAppender {
     void flush() {
         while (!ready.isEmpty()) {
             QueuedCall call = ready.peek();
+            if (partsAppended > 0 && unapplied >= UNAPPLIED_PARTS_MAX) {
+                return;
+            }
             Admission admission = call.outcome == null ? appendWithoutOutcome(call) : appendNextPart(call);
             Reason refusal = admission.refusal();
             if (refusal == Reason.TOO_MANY_UNCOMMITTED_BYTES || refusal == Reason.DISK_BUSY) {
@@ -152,7 +160,10 @@ final class OutcomeAppender {
             if (entry.isPart()) {
                 host.probe(EvaluationProbe.OUTCOME_IN_PARTS);
             } else {
-                pending.add(new Appended(ready.remove(), admission.number(), batches, host.lastEntryNanos()));
+                // Such an outcome has ended its batch.
+                byte[] kept = call.outcome.length >= ports.limits().batchBytesMax() ? null : call.outcome;
+                pending.add(new Appended(ready.remove(), kept, admission.number(), batches, host.lastEntryNanos()));
+                call.outcome = null;
             }
         }
         return admission;
@@ -233,9 +244,8 @@ final class OutcomeAppender {
     }
 
     private void release(QueuedCall call) {
-        if (call.outcome != null) {
-            ports.memory().release(ports.groupId(), call.outcome.length);
-            call.outcome = null;
-        }
+        ports.memory().release(ports.groupId(), call.heldBytes);
+        call.heldBytes = 0;
+        call.outcome = null;
     }
 }

@@ -1,11 +1,14 @@
 package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.entry.Encodable;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,16 +26,13 @@ public record OutcomeChain(long lastCommandIndex, long lastId, List<byte[]> part
         return new OutcomeChain(lastCommandIndex, entry.id(), entry.isPart() ? partsThrough(entry) : List.of());
     }
 
-    /** The whole outcome that such an entry ends. */
-    byte[] assemble(ApplicationCommand.Outcome last) {
-        if (last.partsBefore() == 0) {
-            return last.bytes();
-        }
-        List<byte[]> all = partsThrough(last);
-        ByteBuffer whole =
-                ByteBuffer.allocate(all.stream().mapToInt(it -> it.length).sum());
-        all.forEach(whole::put);
-        return whole.array();
+    /** The whole outcome that such an entry ends, without another copy of it. */
+    InputStream assemble(ApplicationCommand.Outcome last) {
+        return last.partsBefore() == 0
+                ? new ByteArrayInputStream(last.bytes())
+                : new SequenceInputStream(Collections.enumeration(partsThrough(last).stream()
+                        .map(ByteArrayInputStream::new)
+                        .toList()));
     }
 
     /** The first entry of an outcome replaces the parts that a deposed leader has left. */

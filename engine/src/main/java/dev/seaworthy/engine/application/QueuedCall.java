@@ -24,8 +24,11 @@ final class QueuedCall {
 
     boolean timedOut;
 
-    /** Null until it is evaluated, and if it is logged without that. */
+    /** From its evaluation until it is in the log; null at other times, and if it is logged without one. */
     byte[] outcome;
+
+    /** What its outcome takes of the budget, until that is applied. */
+    int heldBytes;
 
     QueuedCall(byte[] proposed, ApplicationCommand command, ProposalOutcome.Listener listener) {
         this.proposed = proposed;

@@ -79,7 +79,7 @@ final class CallJournal implements InMemoryStateMachine, EvaluatingHandler {
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) throws Exception {
         return replayed != null
                 ? replay(context)
                 : recordResult(

@@ -150,6 +150,7 @@ public final class Database {
         }
         // Snapshots thus take at most as many bytes as the deltas between them.
         boolean isSnapshotDue = deltaBytes >= snapshotBytes
+                && !hasParts()
                 && (nextSlot > limits.deltaRecordsMin() || deltaBytes >= limits.batchBytesMax());
         int slot = isSnapshotDue || nextSlot > CommitRecord.SLOT_MAX ? 0 : nextSlot;
         if (slot == 0) {
@@ -161,6 +162,12 @@ public final class Database {
         machine.commit(slot, record.encode());
         count(record);
         return results;
+    }
+
+    /** A snapshot would copy those of a large outcome several times, and the next entries remove them. */
+    private boolean hasParts() {
+        return application.view().hasOutcomes()
+                && !application.view().outcomes().parts().isEmpty();
     }
 
     /** The index of the last command; 0 if there is none. */

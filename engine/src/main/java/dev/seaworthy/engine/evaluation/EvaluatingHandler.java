@@ -2,6 +2,7 @@ package dev.seaworthy.engine.evaluation;
 
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
+import java.io.InputStream;
 
 /**
  * A state machine whose log can have outcomes. Once a cluster has switched to them, {@link #apply} and {@link #onTimer}
@@ -18,5 +19,5 @@ public interface EvaluatingHandler extends CommandHandler {
      * @return the result for the caller
      * @throws Exception halts the replica
      */
-    byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception;
+    byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) throws Exception;
 }

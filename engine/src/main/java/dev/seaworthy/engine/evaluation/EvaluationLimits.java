@@ -8,7 +8,7 @@ package dev.seaworthy.engine.evaluation;
  * @param batchCallsMax the calls of one job
  * @param batchBytesMax the bytes of outcomes after which a job evaluates no more
  * @param pendingBatchesMax how many jobs may have outcomes that are not applied yet. Each job repeats those outcomes
- * @param partBytesMax the bytes of an outcome in one entry
+ * @param partBytesMax the bytes of an outcome in one entry. Larger arrays waste memory in the G1 collector
  */
 public record EvaluationLimits(
         int waitingCallsMax,
@@ -18,5 +18,5 @@ public record EvaluationLimits(
         int pendingBatchesMax,
         int partBytesMax) {
     /** The limits of every server. */
-    public static final EvaluationLimits DEFAULT = new EvaluationLimits(16_384, 64L << 20, 1024, 1 << 20, 3, 1 << 20);
+    public static final EvaluationLimits DEFAULT = new EvaluationLimits(16_384, 64L << 20, 1024, 1 << 20, 3, 250 << 10);
 }

@@ -135,9 +135,9 @@ class OutcomeEntryTest {
         }
 
         @Override
-        public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
-            outcomes.add(new String(outcome, StandardCharsets.UTF_8));
-            return outcome;
+        public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) throws IOException {
+            outcomes.add(new String(outcome.readAllBytes(), StandardCharsets.UTF_8));
+            return new byte[0];
         }
 
         @Override

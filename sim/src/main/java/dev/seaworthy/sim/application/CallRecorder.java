@@ -5,6 +5,7 @@ import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.LeaderStamp;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public class CallRecorder implements EvaluatingHandler {
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) throws Exception {
         Recording recording = new Recording(context, new TreeMap<>(), new ArrayList<>());
         byte[] result = ((EvaluatingHandler) handler).applyOutcome(recording, timerId, outcome);
         add(recording, timerId, result.clone());

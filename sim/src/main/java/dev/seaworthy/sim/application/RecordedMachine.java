@@ -53,7 +53,7 @@ public final class RecordedMachine extends CallRecorder
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws Exception {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) throws Exception {
         try {
             return super.applyOutcome(context, timerId, outcome);
         } catch (Throwable e) {

@@ -54,7 +54,7 @@ record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) {
         return machine.applyOutcome(context, timerId, outcome);
     }
 

@@ -11,6 +11,7 @@ import dev.seaworthy.sim.application.ForwardingEvaluator;
 import dev.seaworthy.sim.durable.Journal;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -76,7 +77,7 @@ final class ServiceOnDisk implements DurableStateMachine, EvaluatingHandler {
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) {
         return working.applyOutcome(context, timerId, outcome);
     }
 

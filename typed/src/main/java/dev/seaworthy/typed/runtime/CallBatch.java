@@ -108,6 +108,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     result.effects(),
                     Reply.withoutPosition(result.reply()));
             byte[] bytes = outcome.encode();
+            HeapGuard.requireRoomToApply(bytes.length);
             outcome.timerIds().forEach(changedTimers::add);
             return bytes;
         }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.typed.store.RowCursor;
 import dev.seaworthy.typed.store.Rows;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
@@ -114,11 +115,17 @@ class CallControl {
     }
 
     /** The current call ends at its next use of the transaction, or if it waits for something. */
-    synchronized void cancel() {
-        cancelled = true;
-        if (thread != null) {
+    synchronized void cancel(Definition definition) {
+        cancel(definition, definition.callTimeout);
+    }
+
+    private void cancel(Definition definition, Duration grace) {
+        if (!cancelled && thread != null) {
+            onReturn = definition.stuckCalls.add(method, grace);
+            cancelled = true;
             thread.interrupt();
         }
+        cancelled = true;
     }
 
     /** Cancels the current call, which counts as stuck until it returns. The failure has the stack where it was. */
@@ -128,9 +135,8 @@ class CallControl {
         if (thread != null) {
             place = new TimeoutException("the call was here");
             place.setStackTrace(thread.getStackTrace());
-            onReturn = definition.stuckCalls.add(method);
         }
-        cancel();
+        cancel(definition, Duration.ZERO);
         return new CallFailure(method, timerId, failure.cause(), failure.description(), place);
     }
 }

@@ -7,6 +7,7 @@ import dev.seaworthy.typed.store.State;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -117,7 +118,11 @@ public record CallOutcome(
 
     /** Reads what {@link #encode} has written. */
     public static CallOutcome decode(byte[] bytes) {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        return read(new ByteArrayInputStream(bytes));
+    }
+
+    static CallOutcome read(InputStream bytes) {
+        DataInputStream in = new DataInputStream(bytes);
         try {
             if (in.readByte() != FORMAT) {
                 throw new IncompatibleStateException(

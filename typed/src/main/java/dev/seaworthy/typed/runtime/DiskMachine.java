@@ -10,6 +10,7 @@ import dev.seaworthy.typed.store.State;
 import dev.seaworthy.typed.store.TableDatabase;
 import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
@@ -61,7 +62,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) {
         return dispatcher.applyOutcome(context, outcome);
     }
 

@@ -8,6 +8,7 @@ import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -61,8 +62,8 @@ final class Dispatcher {
         return schemaIndex;
     }
 
-    byte[] applyOutcome(CommandContext context, byte[] bytes) {
-        CallOutcome outcome = CallOutcome.decode(bytes);
+    byte[] applyOutcome(CommandContext context, InputStream bytes) {
+        CallOutcome outcome = CallOutcome.read(bytes);
         State next = outcome.applyTo(state, context.index());
         boolean changesSchema = outcome.changesSchema();
         if (changesSchema || next.version() != state.version()) {
@@ -71,8 +72,9 @@ final class Dispatcher {
         schemaIndex = changesSchema ? context.index() : schemaIndex;
         state = next;
         hasCommands = true;
-        changedBytes +=
-                bytes.length + (long) Rows.OVERHEAD_BYTES * outcome.changes().size();
+        for (CallOutcome.Change change : outcome.changes()) {
+            changedBytes += (long) change.key().length + change.value().length + Rows.OVERHEAD_BYTES;
+        }
         outcome.effects().forEach(it -> it.applyTo(context));
         return Reply.withPosition(next.position(), outcome.reply());
     }

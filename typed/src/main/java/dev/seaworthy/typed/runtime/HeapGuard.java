@@ -13,6 +13,9 @@ import java.lang.ref.WeakReference;
 final class HeapGuard {
     private static final long CHECK_BYTES = 256 << 10;
     private static final int FREE_PART_MIN = 5;
+    private static final int LARGE_OUTCOME_BYTES = 8 << 20;
+    private static final long LOG_BYTES = 24 << 20;
+    private static final int LOG_CACHE_PART = 16;
 
     private long uncheckedBytes;
     private long usedBytes;
@@ -40,6 +43,27 @@ final class HeapGuard {
             }
         }
         sentinel = new WeakReference<>(new Object());
+    }
+
+    /**
+     * Applying an outcome takes as much memory as the leader needs for its rows and its bytes together, and some more
+     * for the log. A call must fail here rather than halt every replica there.
+     *
+     * @throws OutOfMemoryError if there is too little beyond those two
+     */
+    static void requireRoomToApply(int outcomeBytes) {
+        if (outcomeBytes >= LARGE_OUTCOME_BYTES && lacksRoom()) {
+            System.gc();
+            if (lacksRoom()) {
+                throw new OutOfMemoryError("the heap has no room to apply " + outcomeBytes + " bytes of changes");
+            }
+        }
+    }
+
+    private static boolean lacksRoom() {
+        Runtime jvm = Runtime.getRuntime();
+        long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
+        return freeBytes < LOG_BYTES + jvm.maxMemory() / LOG_CACHE_PART;
     }
 
     /** A collection that promotes the sentinel does not clear it, which is likely while a call keeps much. */

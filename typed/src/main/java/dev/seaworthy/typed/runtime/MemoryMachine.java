@@ -44,7 +44,7 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) {
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) {
         return dispatcher.applyOutcome(context, outcome);
     }
 

@@ -60,7 +60,7 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
 
         @Override
         public void cancel() {
-            control.cancel();
+            control.cancel(definition);
         }
 
         @Override

@@ -102,15 +102,15 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
     }
 
     @Override
-    public byte[] applyOutcome(CommandContext context, String timerId, byte[] outcome) throws IOException {
-        remember(context, OUTCOME, out -> Encodable.writeBytes(out, outcome));
-        EvaluatedCall call = EvaluatedCall.decode(outcome);
-        if (checker == null) {
-            return machine.applyOutcome(context, timerId, call.outcome());
+    public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) throws IOException {
+        byte[] bytes = outcome.readAllBytes();
+        remember(context, OUTCOME, out -> Encodable.writeBytes(out, bytes));
+        EvaluatedCall call = EvaluatedCall.decode(bytes);
+        EvaluatedCall.Repetition repeated = checker == null ? null : call.repeatOn(machine);
+        byte[] reply = machine.applyOutcome(context, timerId, new ByteArrayInputStream(call.outcome()));
+        if (repeated != null) {
+            repeated.check(checker, machine.state());
         }
-        EvaluatedCall.Repetition repeated = call.repeatOn(machine);
-        byte[] reply = machine.applyOutcome(context, timerId, call.outcome());
-        repeated.check(checker, machine.state());
         return reply;
     }
 
@@ -163,7 +163,7 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
                             : Optional.empty());
             switch (in.readByte()) {
                 case TIMER -> onTimer(context, Encodable.readString(in));
-                case OUTCOME -> applyOutcome(context, null, Encodable.readBytes(in));
+                case OUTCOME -> applyOutcome(context, null, new ByteArrayInputStream(Encodable.readBytes(in)));
                 default -> apply(context, Encodable.readBytes(in));
             }
         }
