@@ -1,11 +1,13 @@
 package dev.seaworthy.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.ReleasedLedger.Entry;
 import dev.seaworthy.cli.ReleasedLedger.Kind;
 import dev.seaworthy.cli.ReleasedLedger.Rules;
 import dev.seaworthy.cli.ReleasedLedger.Source;
+import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.service.RaftServer;
@@ -62,6 +64,7 @@ class ReleasedServicesTest {
                 .directory(data)
                 .nodeId(1)
                 .members("1=" + peer)
+                .clientAddress("127.0.0.1:0")
                 .requestTimeout(Duration.ofSeconds(60));
         if (kind.equals(IN_MEMORY)) {
             builder.stateMachine(Rules.SERVICE.inMemory());
@@ -86,6 +89,12 @@ class ReleasedServicesTest {
                         client.blocking()
                                 .pay("ann", BigDecimal.TEN, new Source.Cash())
                                 .id());
+                String status = Shell.run(
+                                "status",
+                                "--endpoints=" + server.clientAddress().orElseThrow())
+                        .expect(ExitCode.CLEAN)
+                        .out();
+                assertTrue(status.contains("The log has commands"), status);
             }
         }
     }

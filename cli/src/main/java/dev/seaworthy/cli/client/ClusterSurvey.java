@@ -112,6 +112,11 @@ final class ClusterSurvey {
         List<QuorumAssessment> all = groups.keySet().stream().map(this::assess).toList();
         if (hasHosts && selected.isEmpty()) {
             reportGroups(all, json.putObject("groupQuorums"), text);
+            ServiceLogSummary.reportGroups(groups, json, text);
+        } else if (selected.isPresent()) {
+            ServiceLogSummary.reportOne(groups.getOrDefault(selected.getAsLong(), List.of()), true, json, text);
+        } else if (clusterIds.size() == 1) {
+            ServiceLogSummary.reportOne(processes, false, json, text);
         }
         return Stream.concat(Stream.of(quorum), all.stream()).noneMatch(QuorumAssessment::isStalledOrDiverged);
     }

@@ -73,6 +73,7 @@ final class HostStatusRows {
                 row.putNull("commitIndex").putNull("appliedIndex");
             }
             StatusTable.addLogEnd(replica.getReplica(), row);
+            ServiceLogSummary.addToRow(replica.getReplica(), row);
             if (replica.getLeader() == 0) {
                 errors.add("it knows no leader");
                 if (!replica.getDetail().isEmpty()) {

@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
         description = {
             "Ask every endpoint for its status, and print a table.",
             "Below it, say what is degraded, how many more failures are tolerated, and what repairs it.",
+            "For a typed service, say whether its log has outcomes or commands.",
             "The lag is the number of entries that any member knows to be committed and this one "
                     + "has not applied yet.",
             "Without --group, a host of many groups reports the numbers of its replicas."
@@ -211,6 +212,7 @@ public final class StatusCommand implements Callable<Integer> {
                 // An earlier release gives its own version where others expect etcd's.
                 .put("version", status.getRelease().isEmpty() ? status.getVersion() : status.getRelease());
         StatusTable.addLogEnd(status.getReplica(), member);
+        ServiceLogSummary.addToRow(status.getReplica(), member);
         if (status.getHeader().getRevision() == 0) {
             // It has not caught up since its start.
             member.putNull("revision");

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.ReplicaDetails;
+import dev.seaworthy.etcd.ReplicaDetails.ServiceLog;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,6 +74,59 @@ class ClusterSurveyTest {
     void silentVoterIsNamedWithItsRemedy() throws IOException {
         assertInManual(report(1, member(log(1, 3), 1), member(log(2, 3), 1)));
         assertQuorum("degraded 0");
+    }
+
+    @Test
+    void clusterWithCommandsGetsAdviceAndIsHealthy() throws IOException {
+        assertInManual(report(
+                0,
+                member(log(1, 3), 1),
+                member(log(2, 3).setServiceLog(ServiceLog.COMMANDS), 1),
+                member(log(3, 3).setServiceLog(ServiceLog.UNDECIDED), 1)));
+        assertEquals("commands", json.path("serviceLog").asText());
+        assertQuorum("healthy 1");
+        assertTrue(survey.report(json, new PrintWriter(new StringWriter())));
+    }
+
+    @Test
+    void laggingMemberDoesNotHideTheSwitchToOutcomes() {
+        String text = report(
+                0,
+                member(log(1, 2).setServiceLog(ServiceLog.COMMANDS), 2),
+                member(log(2, 2).setServiceLog(ServiceLog.OUTCOMES), 2));
+        assertTrue(text.endsWith("The log has outcomes: only the leader runs the rules.\n"), text);
+    }
+
+    @Test
+    void membersThatReportNoKnownServiceLogGetNoLine() {
+        String text = report(0, member(log(1, 2), 1), member(log(2, 2).setServiceLogValue(99), 1));
+        assertFalse(text.contains("The log") || json.has("serviceLog"), text);
+    }
+
+    @Test
+    void groupsAreCountedByTheirServiceLog() {
+        HostStatusResponse host = HostStatusResponse.newBuilder().setNode(1).build();
+        survey.addHost(host);
+        long group = 0;
+        for (ServiceLog log : List.of(
+                ServiceLog.OUTCOMES,
+                ServiceLog.COMMANDS,
+                ServiceLog.NOT_REPORTED,
+                ServiceLog.COMMANDS,
+                ServiceLog.UNDECIDED)) {
+            survey.addReplica(
+                    host,
+                    ReplicaStatusResponse.newBuilder()
+                            .setGroup(++group)
+                            .setState(ReplicaStatusResponse.State.ACTIVE)
+                            .setReplica(log(1, 1).setServiceLog(log))
+                            .build());
+        }
+        String text = report(0);
+        assertTrue(text.contains("commands in 2 groups") && text.contains("once all hosts are upgraded"), text);
+        assertEquals(
+                "{\"outcomes\":1,\"commands\":2,\"undecided\":1,\"groupsWithCommands\":[2,4]}",
+                json.path("serviceLogs").toString());
     }
 
     @Test

@@ -312,6 +312,8 @@ class OpsTest {
         TreeSet<String> named = names("`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=[^|\\n]* \\|$)", page);
         // GroupServerTest checks those of a host of many groups.
         named.removeIf(name -> name.startsWith("seaworthy_host_"));
+        // ServiceStatusTest checks those of a typed service.
+        named.removeAll(Set.of("seaworthy_application_has_outcomes", "seaworthy_service_call_failures_total"));
         TreeSet<String> silent = new TreeSet<>(told);
         silent.removeAll(named);
         assertEquals(Set.of(), silent, "told, and not on the page");

@@ -21,7 +21,12 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
      * @param provisional whether it has not caught up since its start, so that its store may be far behind its log
      */
     record MemberStatus(
-            Status replica, ReplicaCondition condition, long appliedIndex, long storeBytes, boolean provisional) {
+            Status replica,
+            ReplicaCondition condition,
+            long appliedIndex,
+            long storeBytes,
+            boolean provisional,
+            ServiceLog serviceLog) {
         /**
          * Whether the commit and applied indexes mean anything. Both start at the snapshot, and need a leader to
          * advance.

@@ -14,6 +14,7 @@ import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
+import dev.seaworthy.server.api.ServiceLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -132,6 +133,11 @@ public final class ApplicationCalls {
     public void beginShutdown() {
         shutdown = Optional.of(new ReadOutcome.Failed(Reason.STOPPED, 0));
         running.endSubscriptions();
+    }
+
+    /** What the log of this host's replica carries. */
+    public ServiceLog serviceLog(long groupId) {
+        return ServiceLog.of(running.of(groupId));
     }
 
     /** The version, timers and events of this host's replica; empty if it has none. */

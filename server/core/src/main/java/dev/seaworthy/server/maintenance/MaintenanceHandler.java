@@ -8,6 +8,7 @@ import dev.seaworthy.server.access.AccessRules;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.ServiceLog;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
@@ -31,7 +32,8 @@ public final class MaintenanceHandler {
                 server.replica().condition(),
                 server.replica().appliedIndex(),
                 server.view().footprint(),
-                provisional)));
+                provisional,
+                ServiceLog.of(server.store().hasApplication() ? server.store().application() : null))));
     }
 
     /** Reads the alarms. */

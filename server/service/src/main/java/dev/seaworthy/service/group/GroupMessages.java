@@ -75,22 +75,28 @@ public final class GroupMessages {
                 .setRole(role);
     }
 
-    /** @param group of a group that exists */
-    static ReplicaStatusResponse status(long nodeId, GroupStatus group) {
+    /**
+     * Called on the host's thread.
+     *
+     * @param group of a group that exists
+     */
+    static ReplicaStatusResponse status(HostCalls calls, GroupStatus group) {
         ReplicaStatusResponse.Builder response = ReplicaStatusResponse.newBuilder()
-                .setNode(nodeId)
+                .setNode(calls.nodeId())
                 .setGroup(group.groupId())
                 .setState(ReplicaStatusResponse.State.valueOf(group.state().name()))
                 .setDetail(group.detail());
         Status replica = group.replica();
         if (replica != null) {
             // A replica that starts knows only its snapshot to be committed.
-            response.setProvisional(replica.leaderId() == 0
-                            && replica.commitIndex() == replica.snapshotIndex()
-                            && replica.commitIndex() < replica.lastIndex())
+            boolean provisional = replica.leaderId() == 0
+                    && replica.commitIndex() == replica.snapshotIndex()
+                    && replica.commitIndex() < replica.lastIndex();
+            response.setProvisional(provisional)
                     .setLeader(replica.leaderId())
                     .setTerm(replica.term())
-                    .setReplica(ReplicaMessages.details(replica, group.condition()))
+                    .setReplica(ReplicaMessages.details(
+                            replica, group.condition(), calls.serviceLog(group.groupId()), provisional))
                     .setCommitIndex(replica.commitIndex())
                     .setAppliedIndex(group.appliedIndex())
                     .addAllVoters(nodeIds(replica.configuration().voters()));
@@ -98,8 +104,8 @@ public final class GroupMessages {
         return response.build();
     }
 
-    private static ReplicaStatusResponse withPlacement(HostStatus host, GroupStatus group) {
-        ReplicaStatusResponse replica = status(host.self().nodeId(), group);
+    private static ReplicaStatusResponse withPlacement(HostCalls calls, HostStatus host, GroupStatus group) {
+        ReplicaStatusResponse replica = status(calls, group);
         return host.catalogLeaderId() == 0 || group.placement() == null
                 ? replica
                 : replica.toBuilder()
@@ -109,14 +115,15 @@ public final class GroupMessages {
     }
 
     /** Called on the host's thread. Needs no quorum, and wakes no group. */
-    static HostStatusResponse status(HostHealth health, GroupHost loop, HostStatusRequest request) {
+    static HostStatusResponse status(HostHealth health, HostCalls calls, HostStatusRequest request) {
+        GroupHost loop = calls.loop();
         HostStatus host = health.status();
         List<ReplicaStatusResponse> page =
                 loop.groupIdsAfter(request.getAfter(), request.getWithReplicas() ? PAGE_REPLICAS_MAX : 0).stream()
-                        .map(it -> withPlacement(host, loop.status(it)))
+                        .map(it -> withPlacement(calls, host, loop.status(it)))
                         .toList();
         return HostStatusResponse.newBuilder()
-                .setCatalog(status(host.self().nodeId(), loop.status(GroupCatalog.GROUP_ID)))
+                .setCatalog(status(calls, loop.status(GroupCatalog.GROUP_ID)))
                 .addAllReplicas(page)
                 .setNode(host.self().nodeId())
                 .setCatalogLeader(host.catalogLeaderId())

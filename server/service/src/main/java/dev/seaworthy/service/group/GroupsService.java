@@ -226,7 +226,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
         Call<GroupStatus> call =
                 new Call<>(groupId, false, (core, done) -> core.replicas().leaderStatus(groupId, done));
         calls.serve(request, client, call, status -> {
-            ReplicaStatusResponse.Builder response = GroupMessages.status(calls.nodeId(), status).toBuilder();
+            ReplicaStatusResponse.Builder response = GroupMessages.status(calls, status).toBuilder();
             calls.view(groupId)
                     .ifPresent(it -> response.setVersion(it.version())
                             .setTimers(it.timers().size()));
@@ -239,14 +239,14 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
         long groupId = request.getGroup();
         Call<GroupStatus> call =
                 new Call<>(groupId, false, (core, done) -> core.replicas().status(groupId, done));
-        calls.serve(request, client, call, status -> GroupMessages.status(calls.nodeId(), status));
+        calls.serve(request, client, call, status -> GroupMessages.status(calls, status));
     }
 
     @Override
     public void hostStatus(HostStatusRequest request, StreamObserver<HostStatusResponse> client) {
         Call<HostHealth> call =
                 new Call<>(CATALOG, false, (core, done) -> core.replicas().hostStatus(done));
-        calls.serve(request, client, call, health -> GroupMessages.status(health, calls.loop(), request));
+        calls.serve(request, client, call, health -> GroupMessages.status(health, calls, request));
     }
 
     private static byte[] bounded(ByteString bytes) {

@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.server.api.ServiceLog;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.GroupResponseBudget;
 import dev.seaworthy.server.group.GroupServerCore;
@@ -112,6 +113,11 @@ public final class HostCalls {
     /** Only on the host's thread. */
     Optional<ApplicationView> view(long groupId) {
         return core.applications().view(groupId);
+    }
+
+    /** Only on the host's thread. */
+    ServiceLog serviceLog(long groupId) {
+        return core.applications().serviceLog(groupId);
     }
 
     /** Ends the calls that would delay a shutdown. */

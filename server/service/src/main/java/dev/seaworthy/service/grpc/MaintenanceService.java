@@ -109,7 +109,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         long bytes = Math.max(1, done.value().storeBytes());
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(calls.headers().at(done.value().provisional() ? 0 : done.revision()))
-                .setReplica(ReplicaMessages.details(replica, condition))
+                .setReplica(ReplicaMessages.details(
+                        replica,
+                        condition,
+                        done.value().serviceLog(),
+                        done.value().provisional()))
                 .setVersion(GrpcServices.ETCD_VERSION)
                 .setStorageVersion(STORAGE_VERSION)
                 .setRelease(version)

@@ -5,19 +5,28 @@ import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.etcd.ReplicaDetails;
+import dev.seaworthy.server.api.ServiceLog;
 
 /** Converts the part of a status that members and hosts have in common. */
 public final class ReplicaMessages {
     private ReplicaMessages() {}
 
-    /** What the replica knows. */
-    public static ReplicaDetails details(Status replica, ReplicaCondition condition) {
+    /**
+     * What the replica knows.
+     *
+     * @param provisional whether it may not have applied all that it had before its start, such as a switch to outcomes
+     */
+    public static ReplicaDetails details(
+            Status replica, ReplicaCondition condition, ServiceLog log, boolean provisional) {
         ReplicaDetails.Builder details = ReplicaDetails.newBuilder()
                 .setSelf(id(replica.self()))
                 .setLastTerm(replica.lastTerm())
                 .setLastIndex(replica.lastIndex())
                 .setRecovering(replica.recovering())
                 .setStalled(condition.stalled());
+        if (log == ServiceLog.OUTCOMES || (log != ServiceLog.NONE && !provisional)) {
+            details.setServiceLog(ReplicaDetails.ServiceLog.valueOf(log.name()));
+        }
         condition.unresponsive().forEach(it -> details.addUnresponsive(id(it)));
         for (Divergence found : condition.divergences()) {
             details.addDivergencesBuilder()

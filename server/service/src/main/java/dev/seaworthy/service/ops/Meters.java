@@ -165,6 +165,12 @@ public final class Meters {
                 "seaworthy_application_cluster_version",
                 "Version of the state machine that the cluster runs.",
                 () -> view.get().version());
+        if (application.evaluator() != null) {
+            gauge(
+                    "seaworthy_application_has_outcomes",
+                    "Whether the log of the typed service carries outcomes, so that only the leader runs its rules.",
+                    () -> view.get().hasOutcomes() ? 1 : 0);
+        }
         gauge(
                 "seaworthy_application_timers",
                 "Timers that are scheduled.",
