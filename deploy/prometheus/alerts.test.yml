@@ -163,3 +163,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="SeaworthyMemberUnreachable",cluster="m",peer="3"}', value: 1}
           - {labels: '{alertname="SeaworthyMemberUnreachable",cluster="h"}', value: 1}
+
+  - name: the first failure of a timer and a later one, but no failure of a client's call
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_service_call_failures_total{job="seaworthy",instance="a",method="expire",caller="timer",cause="exception"}', values: _x5 1x24 2x5}
+      - {series: 'seaworthy_service_call_failures_total{job="seaworthy",instance="a",method="write",caller="client",cause="exception"}', values: 1+1x35}
+    promql_expr_test:
+      - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyTimerFailed",method="expire"}', value: 1}
+      - expr: ALERTS
+        eval_time: 25m
+        exp_samples: []
+      - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
+        eval_time: 32m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyTimerFailed",method="expire"}', value: 1}

@@ -182,6 +182,18 @@ groups:
           summary: "{{ $labels.instance }} refuses connections, or refuses or resets watch streams"
           description: Its log names the limit. Raise that or the heap, or find the client that leaks them or does not read.
 
+      # A series begins at 1, with its first failure, which increase() does not see.
+      - alert: SeaworthyTimerFailed
+        expr: >-
+          increase(seaworthy_service_call_failures_total{job="seaworthy",caller="timer"}[15m]) > 0
+          or (seaworthy_service_call_failures_total{job="seaworthy",caller="timer"}
+          unless seaworthy_service_call_failures_total{job="seaworthy",caller="timer"} offset 15m)
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }}: a timer that calls {{ $labels.method }} has failed, and is parked"
+          description: Its log has the cause. Correct that, and call ServiceClient.retryTimer. The timer stays parked after this alert ends.
+
       - alert: SeaworthyGroupsWithoutLeader
         expr: >-
           seaworthy_host_groups_leaderless{job="seaworthy"} > 0
