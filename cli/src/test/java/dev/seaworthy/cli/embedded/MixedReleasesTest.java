@@ -1,16 +1,33 @@
 package dev.seaworthy.cli.embedded;
 
+import static dev.seaworthy.cli.typed.ServiceProcesses.IDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.embedded.Bookings.Booking;
 import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.cli.typed.ServiceProcess;
+import dev.seaworthy.cli.typed.ServiceProcesses;
+import dev.seaworthy.cli.typed.ServiceProcesses.Code;
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.ServiceClient;
 import java.io.File;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades processes of the built releases under load. {@code .ci/run upgrade} builds those. */
@@ -31,6 +49,10 @@ class MixedReleasesTest {
     private static final String CURRENT = "current";
     private static final Pattern ALARM =
             Pattern.compile(" ERROR |diverged|rolled back|" + UpgradedProcess.SERVED + "[1-9]");
+
+    /** How 0.5.0 refuses a snapshot after the switch to outcomes, or the switch itself. */
+    private static final Pattern REFUSAL =
+            Pattern.compile("snapshot of version 4, this code knows 2|the cluster runs version 2147483647 ");
 
     @TempDir
     Path home;
@@ -67,6 +89,128 @@ class MixedReleasesTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void typedServiceUpgradesAndSwitchesToOutcomesUnderLoad(ServiceProcess.Kind kind) throws Exception {
+        assumeTrue(RELEASES != null, "there are no built releases: run '.ci/run upgrade'");
+        Code next = Code.current(Bookings.NextRules.class);
+        try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {
+            cluster.form(Code.current(Bookings.Rules.class).withClassPath(classPath("0.5.0")));
+            ServiceClient<Bookings> client = cluster.client(Bookings.class);
+            List<Booking> rows;
+            try (BookingLoad load = new BookingLoad(client)) {
+                upgradeAndRollBack(cluster, load);
+                switchToOutcomes(cluster, load, next);
+                rows = load.finish();
+            }
+            assertRows(rows, cluster, client, IDS);
+            for (int id : IDS) {
+                assertEquals(
+                        List.of(),
+                        cluster.log(id)
+                                .lines()
+                                .filter(ALARM.asPredicate())
+                                .filter(it -> !it.contains("bookAndFail"))
+                                .toList());
+            }
+
+            // All at once, so that no intact replica can repair what the release may have damaged.
+            for (int id : IDS) {
+                cluster.stop(id);
+            }
+            cluster.startAll(next.withClassPath(classPath("0.5.0")));
+            for (int id : IDS) {
+                String error = cluster.awaitHalt(id);
+                assertTrue(REFUSAL.matcher(error).find(), error);
+            }
+            cluster.killAll();
+            cluster.startAll(next);
+            cluster.awaitHealth();
+            assertRows(rows, cluster, client, IDS);
+
+            if (!kind.isHost()) {
+                assertBackupRestores(rows, cluster, kind);
+                Shell.run("member", "add", "--peer=" + cluster.peerAddress(4), cluster.endpointsOption())
+                        .expect(ExitCode.CLEAN);
+                cluster.start(4, Code.current(Bookings.OtherRules.class));
+                cluster.awaitHealth();
+                assertRows(rows, cluster, client, List.of(4));
+            }
+        }
+    }
+
+    private static void upgradeAndRollBack(ServiceProcesses cluster, BookingLoad load) throws Exception {
+        Code current = Code.current(Bookings.Rules.class);
+        load.awaitProgress();
+        assertEquals(List.of(), cluster.status().json().findValuesAsText("serviceLog"));
+        for (int id : IDS) {
+            cluster.deploy(id, current);
+            load.awaitProgress();
+            awaitServiceLog(cluster, "commands", id);
+        }
+        cluster.deploy(2, current.withClassPath(classPath("0.5.0")));
+        load.awaitProgress();
+        awaitServiceLog(cluster, "commands", 2);
+        cluster.deploy(2, current);
+    }
+
+    private static void switchToOutcomes(ServiceProcesses cluster, BookingLoad load, Code next) throws Exception {
+        for (int id : IDS) {
+            load.awaitProgress();
+            awaitServiceLog(cluster, "commands", 3);
+            cluster.deploy(id, next);
+        }
+        awaitServiceLog(cluster, "outcomes", 3);
+        load.awaitProgress();
+        CallFailedException failure = assertThrows(
+                CallFailedException.class, cluster.client(Bookings.Next.class).blocking()::bookAndFail);
+        assertEquals(StateMachineException.Kind.REFUSED, failure.kind());
+        assertTrue(failure.getMessage().matches("(?s).*bookAndFail.*IllegalStateException.*"), failure.getMessage());
+        load.awaitProgress();
+    }
+
+    /** Waits until a clean status says this of the cluster and in so many rows, and nothing in the other rows. */
+    private static void awaitServiceLog(ServiceProcesses cluster, String expected, int rows) throws Exception {
+        List<String> wanted = Collections.nCopies(1 + rows, expected);
+        long begun = System.nanoTime();
+        Shell.Outcome status = cluster.status();
+        while (status.code() != ExitCode.CLEAN || !wanted.equals(status.json().findValuesAsText("serviceLog"))) {
+            assertTrue(System.nanoTime() - begun < TimeUnit.MINUTES.toNanos(1), status.out());
+            Thread.sleep(50);
+            status = cluster.status();
+        }
+    }
+
+    private static void assertRows(
+            List<Booking> rows, ServiceProcesses cluster, ServiceClient<Bookings> client, List<Integer> ids) {
+        assertIterableEquals(rows, BookingLoad.rowsOf(client.blocking()));
+        for (int id : ids) {
+            assertIterableEquals(rows, BookingLoad.rowsOf(cluster.replica(id, Bookings.class, client.position())));
+        }
+    }
+
+    private void assertBackupRestores(List<Booking> rows, ServiceProcesses cluster, ServiceProcess.Kind kind)
+            throws Exception {
+        Path backup = home.resolve("backup");
+        Shell.run("snapshot", "save", backup.toString(), cluster.endpointsOption())
+                .expect(ExitCode.CLEAN);
+        RaftServer.restoreBackup(backup, home.resolve("restored/node-1/data"));
+        try (EmbeddedCluster restored = EmbeddedCluster.start(home.resolve("restored"), 1, (id, server) -> {
+            server.requestTimeout(Duration.ofMinutes(1));
+            if (kind == ServiceProcess.Kind.MEMBER_ON_DISK) {
+                server.durableStateMachine(Bookings.OtherRules.SERVICE.onDisk());
+            } else {
+                server.stateMachine(Bookings.OtherRules.SERVICE.inMemory());
+            }
+        })) {
+            Bookings.Next service =
+                    ServiceClient.of(Bookings.Next.class, restored.server(1)).blocking();
+            assertIterableEquals(rows, BookingLoad.rowsOf(service));
+            assertThrows(CallFailedException.class, service::bookAndFail);
+            assertEquals(rows.size() + 1, service.book().id());
+        }
+    }
+
     private void restart(int id, String release) throws Exception {
         try (OutputStream input = processes.get(id).getOutputStream()) {
             input.write('\n');
@@ -76,20 +220,23 @@ class MixedReleasesTest {
         awaitService();
     }
 
-    private void start(int id, String release) throws Exception {
+    private static String classPath(String release) throws Exception {
         Path tests = Path.of(UpgradedProcess.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        String classes = release.equals(CURRENT)
+        return release.equals(CURRENT)
                 ? System.getProperty("java.class.path")
                 : tests + File.pathSeparator + Path.of(RELEASES, release) + File.separator + "*";
+    }
+
+    private void start(int id, String release) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                classes,
+                classPath(release),
                 UpgradedProcess.class.getName(),
                 home.resolve("data-" + id).toString(),
                 Integer.toString(id)));
