@@ -23,7 +23,7 @@ public final class RaftCore {
     private final Replication replication;
     private final Commitment commitment;
     private final Membership membership;
-    private final Snapshots snapshots;
+    final Snapshots snapshots;
     final LeadershipPolicy policy;
     private final Message.Handler currentTerm;
     private final Message.Handler earlierTerm;
@@ -182,15 +182,10 @@ public final class RaftCore {
 
     /** The host has taken a snapshot of the state machine after an applied entry, and made it durable. */
     public void onSnapshotSaved(long nowNanos, SnapshotMeta snapshot) {
-        onSnapshotSaved(nowNanos, snapshot, 0);
-    }
-
-    /** The same if no entry up to {@code obsoleteIndex} may stay in the log as a trailing entry of the snapshot. */
-    public void onSnapshotSaved(long nowNanos, SnapshotMeta snapshot, long obsoleteIndex) {
         if (refusesEvents(nowNanos)) {
             return;
         }
-        snapshots.onSaved(snapshot, obsoleteIndex);
+        snapshots.onSaved(snapshot, 0);
         finish();
     }
 

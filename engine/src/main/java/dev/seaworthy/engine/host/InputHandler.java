@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.SnapshotEvents;
 import dev.seaworthy.engine.wire.Frame;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
@@ -181,7 +182,7 @@ final class InputHandler implements Input.Handler {
     @Override
     public void onSnapshotSaved(Input.SnapshotSaved input) {
         parts.applier().snapshotSaved(input.snapshot());
-        core.onSnapshotSaved(replica.nowNanos(), input.snapshot(), replica.obsoleteIndex());
+        new SnapshotEvents(core).onSnapshotSaved(replica.nowNanos(), input.snapshot(), replica.obsoleteIndex());
     }
 
     @Override

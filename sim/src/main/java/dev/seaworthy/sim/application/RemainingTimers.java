@@ -7,7 +7,7 @@ import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.sim.world.MachineClock;
+import dev.seaworthy.sim.kernel.LocalClock;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -90,8 +90,7 @@ public final class RemainingTimers {
     private static ApplicationCommand outcomeOfFirstTimer(
             ApplicationView view, Evaluator evaluator, long term, long lastIndex) {
         String timerId = view.timers().first().id();
-        long epochMillis =
-                MachineClock.START_EPOCH_MILLIS + view.timers().first().deadlineNanos() / 1_000_000;
+        long epochMillis = LocalClock.START_EPOCH_MILLIS + view.timers().first().deadlineNanos() / 1_000_000;
         Evaluator.Batch batch = evaluator.begin(new Evaluator.Basis(view.version(), term, epochMillis), failure -> {});
         try {
             batch.open(List.of());

@@ -6,6 +6,9 @@ package dev.seaworthy.sim.kernel;
  * backwards. A step yields a new clock. Immutable.
  */
 public final class LocalClock {
+    /** The wall clock when a run starts: five seconds before the year 2030, so that runs cross the end of a day. */
+    public static final long START_EPOCH_MILLIS = 1_893_455_995_000L;
+
     private static final long MILLION = 1_000_000;
 
     private final long offsetNanos;

@@ -8,8 +8,8 @@ import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.durable.Workspace;
+import dev.seaworthy.sim.kernel.LocalClock;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
-import dev.seaworthy.sim.world.MachineClock;
 import dev.seaworthy.storage.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -242,7 +242,7 @@ public final class ScratchMachine {
 
         @Override
         public Optional<LeaderStamp> stamp() {
-            long epochMillis = MachineClock.START_EPOCH_MILLIS + timeNanos / 1_000_000;
+            long epochMillis = LocalClock.START_EPOCH_MILLIS + timeNanos / 1_000_000;
             return Optional.of((CommandHandler) machine)
                     .filter(it -> it.usesStamps(version()))
                     .map(it -> new LeaderStamp(1, epochMillis, it.stampSchema(version())));

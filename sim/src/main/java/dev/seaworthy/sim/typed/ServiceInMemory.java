@@ -9,7 +9,7 @@ import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.CompleteDigest;
 import dev.seaworthy.sim.application.ForwardingEvaluator;
-import dev.seaworthy.sim.application.SimEvaluation;
+import dev.seaworthy.sim.world.SimEvaluation;
 import dev.seaworthy.typed.runtime.MemoryMachine;
 import java.io.IOException;
 import java.io.InputStream;

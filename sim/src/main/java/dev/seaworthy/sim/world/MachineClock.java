@@ -15,9 +15,6 @@ public final class MachineClock {
     private static final int RESTART = 2;
     private static final int SKEW = 3;
 
-    /** Five seconds before the year 2030, so that runs cross the end of a day. */
-    public static final long START_EPOCH_MILLIS = 1_893_455_995_000L;
-
     private static final long SKEW_MILLIS_MAX = 2_000;
 
     private static final long LEAP_MIN_NANOS = 1_000_000;
@@ -47,7 +44,7 @@ public final class MachineClock {
 
     /** The machine's wall clock. */
     public long epochMillis() {
-        return START_EPOCH_MILLIS
+        return LocalClock.START_EPOCH_MILLIS
                 + world.now() / 1_000_000
                 + world.draws().below(SKEW_MILLIS_MAX, RandomStream.CLOCK, node, 0, SKEW);
     }

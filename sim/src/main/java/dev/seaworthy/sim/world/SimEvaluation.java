@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.application;
+package dev.seaworthy.sim.world;
 
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluationLimits;
@@ -8,8 +8,6 @@ import dev.seaworthy.engine.group.GroupMemory;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
-import dev.seaworthy.sim.world.Disturbances;
-import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
