@@ -19,6 +19,10 @@ final class CallQueue {
         return calls.isEmpty();
     }
 
+    int size() {
+        return calls.size();
+    }
+
     boolean isFull() {
         return calls.size() >= limits.waitingCallsMax() || bytes >= limits.waitingBytesMax();
     }

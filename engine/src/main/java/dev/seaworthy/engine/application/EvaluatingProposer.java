@@ -174,7 +174,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 postpone();
                 inNextRun(appender::flush);
             } else if (!queue.isEmpty() && application.view().hasOutcomes()) {
-                if (appender.acceptsBatch()) {
+                if (appender.acceptsBatch(queue.size())) {
                     startJob();
                 }
             } else if (!queue.isEmpty() && !versions.holdsCommands()) {

@@ -36,7 +36,7 @@ final class OutcomeAppender {
     private static final int UNAPPLIED_PARTS_MAX = 16;
 
     /** @param outcome null if it is too large to keep, so that the next batch has to wait until it is applied */
-    private record Appended(QueuedCall call, byte[] outcome, long index, long batch, long clusterNanos) {}
+    private record Appended(QueuedCall call, byte[] outcome, long index, long clusterNanos) {}
 
     private final ExtensionHost host;
     private final HostedApplication application;
@@ -47,8 +47,6 @@ final class OutcomeAppender {
 
     /** The last entries of the outcomes that are not applied yet. */
     private final ArrayDeque<Appended> pending = new ArrayDeque<>();
-
-    private long batches;
 
     /** Of the entries of the chain that are not applied yet: their number, and the id of the last. */
     private int unapplied;
@@ -74,11 +72,10 @@ final class OutcomeAppender {
         this.owner = owner;
     }
 
-    /** Whether the next batch can be evaluated on the applied state and the {@link #pending} outcomes. */
-    boolean acceptsBatch() {
-        boolean isBehind = !pending.isEmpty()
-                && batches - pending.peek().batch() + 1 >= ports.limits().pendingBatchesMax();
-        isBehind |= !pending.isEmpty() && pending.peekLast().outcome() == null;
+    /** Whether a batch of so many calls can be evaluated on the applied state and the {@link #pending} outcomes. */
+    boolean acceptsBatch(int calls) {
+        boolean isBehind = pending.size() > (long) calls * ports.limits().pendingPerCallMax()
+                || !pending.isEmpty() && pending.peekLast().outcome() == null;
         return ready.isEmpty() && !broken && !isBehind;
     }
 
@@ -108,7 +105,6 @@ final class OutcomeAppender {
 
     /** Takes the calls of a job. */
     void add(List<QueuedCall> batch) {
-        batches++;
         ready.addAll(batch);
     }
 
@@ -162,7 +158,7 @@ final class OutcomeAppender {
             } else {
                 // Such an outcome has ended its batch.
                 byte[] kept = call.outcome.length >= ports.limits().batchBytesMax() ? null : call.outcome;
-                pending.add(new Appended(ready.remove(), kept, admission.number(), batches, host.lastEntryNanos()));
+                pending.add(new Appended(ready.remove(), kept, admission.number(), host.lastEntryNanos()));
                 call.outcome = null;
             }
         }

@@ -7,7 +7,7 @@ package dev.seaworthy.engine.evaluation;
  * @param waitingBytesMax the same in bytes
  * @param batchCallsMax the calls of one job
  * @param batchBytesMax the bytes of outcomes after which a job evaluates no more
- * @param pendingBatchesMax how many jobs may have outcomes that are not applied yet. Each job repeats those outcomes
+ * @param pendingPerCallMax how many outcomes may be unapplied for each call of the next job, which has to repeat them
  * @param partBytesMax the bytes of an outcome in one entry. Larger arrays waste memory in the G1 collector
  */
 public record EvaluationLimits(
@@ -15,8 +15,8 @@ public record EvaluationLimits(
         long waitingBytesMax,
         int batchCallsMax,
         int batchBytesMax,
-        int pendingBatchesMax,
+        int pendingPerCallMax,
         int partBytesMax) {
     /** The limits of every server. */
-    public static final EvaluationLimits DEFAULT = new EvaluationLimits(16_384, 64L << 20, 1024, 1 << 20, 3, 250 << 10);
+    public static final EvaluationLimits DEFAULT = new EvaluationLimits(16_384, 64L << 20, 1024, 1 << 20, 8, 250 << 10);
 }

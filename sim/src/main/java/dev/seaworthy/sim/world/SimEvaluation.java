@@ -53,7 +53,7 @@ public final class SimEvaluation {
                 usual.waitingBytesMax(),
                 (int) ofRun.logUniform(1, 64),
                 (int) ofRun.logUniform(100, 100_000),
-                ofRun.percent(50) ? usual.pendingBatchesMax() : (int) ofRun.logUniform(2, 16),
+                (int) ofRun.logUniform(1, 16),
                 isOwn ? (int) ofRun.logUniform(300, 5_000) : usual.partBytesMax());
     }
 

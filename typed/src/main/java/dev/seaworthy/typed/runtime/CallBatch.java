@@ -37,9 +37,9 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         state = view.open();
         for (Evaluator.Pending entry : pending) {
             CallOutcome outcome = CallOutcome.decode(entry.outcome());
-            outcome.timerIds().forEach(changedTimers::add);
+            outcome.addTimersTo(changedTimers);
             if (entry.index() > state.position()) {
-                state = outcome.applyTo(state, entry.index());
+                state = outcome.assumeOn(state, entry.index());
             }
         }
     }
@@ -109,7 +109,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     Reply.withoutPosition(result.reply()));
             byte[] bytes = outcome.encode();
             HeapGuard.requireRoomToApply(bytes.length);
-            outcome.timerIds().forEach(changedTimers::add);
+            outcome.addTimersTo(changedTimers);
             return bytes;
         }
 

@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * All that one call has done, as the log carries it. Applying it needs none of the user's code. The manual has the
@@ -45,6 +44,10 @@ public record CallOutcome(
     public record Change(byte[] key, byte[] value) {
         private static final byte[] REMOVED = {};
 
+        byte[] valueOrNull() {
+            return value.length == 0 ? null : value;
+        }
+
         static Change of(Map.Entry<byte[], byte[]> row) {
             return new Change(row.getKey(), row.getValue() == null ? REMOVED : row.getValue());
         }
@@ -58,11 +61,20 @@ public record CallOutcome(
     State applyTo(State state, long index) {
         Rows rows = state.rows();
         for (Change change : changes) {
-            rows = rows.with(change.key(), rows.get(change.key()), change.value().length == 0 ? null : change.value());
+            rows = rows.with(change.key(), rows.get(change.key()), change.valueOrNull());
         }
         if (rows.digest() != digest) {
             throw new IllegalStateException("the tables of this replica differ from those on which the leader has run "
                     + method + " for entry " + index + ": see docs/operators/divergence.md");
+        }
+        return new State(rows, isEarly ? 0 : index, version, epochMillis);
+    }
+
+    /** The same for the leader that has evaluated it, which need not verify the digest again and again. */
+    State assumeOn(State state, long index) {
+        Rows rows = state.rows();
+        for (Change change : changes) {
+            rows = rows.with(change.key(), change.valueOrNull(), digest);
         }
         return new State(rows, isEarly ? 0 : index, version, epochMillis);
     }
@@ -75,13 +87,24 @@ public record CallOutcome(
     }
 
     boolean changesSchema() {
-        return changes.stream().anyMatch(it -> Arrays.equals(it.key(), SchemaGuard.KEY));
+        for (Change change : changes) {
+            if (Arrays.equals(change.key(), SchemaGuard.KEY)) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** The timers that it fires, schedules or cancels. */
-    Stream<String> timerIds() {
-        return Stream.concat(Stream.of(timerId), effects.stream().map(Effect::timerId))
-                .filter(Objects::nonNull);
+    /** Adds the timers that it fires, schedules or cancels. */
+    void addTimersTo(Set<String> timerIds) {
+        if (timerId != null) {
+            timerIds.add(timerId);
+        }
+        for (Effect effect : effects) {
+            if (effect.timerId() != null) {
+                timerIds.add(effect.timerId());
+            }
+        }
     }
 
     /** Copies the rows only once, because they can take a large part of the heap. */

@@ -35,12 +35,17 @@ public record Rows(SortedTree<byte[], byte[]> changes, LevelDbSnapshot base, lon
      * @param value not empty; null removes the row
      */
     public Rows with(byte[] key, byte[] previous, byte[] value) {
+        return with(key, value, digest - digestOf(key, previous) + digestOf(key, value));
+    }
+
+    /** The same if the digest is known, which saves reading the previous value. */
+    public Rows with(byte[] key, byte[] value, long nextDigest) {
         return new Rows(
                 value == null && base == null
                         ? changes.without(key)
                         : changes.with(key, value == null ? REMOVED : value),
                 base,
-                digest - digestOf(key, previous) + digestOf(key, value));
+                nextDigest);
     }
 
     /** 0 for all that is not a row. */
