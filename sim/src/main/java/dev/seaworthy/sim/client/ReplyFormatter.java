@@ -8,15 +8,21 @@ import dev.seaworthy.sim.event.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Describes a node's replies to clients for the timeline. Stateless. */
 public final class ReplyFormatter {
     private static final int PAIRS_MAX = 3;
+    private static final int CHARACTERS_MAX = 100;
     private static final String SOME = "an answer";
+
+    /** The reply of a typed service: its position, status and content, as JSON. */
+    private static final Pattern TYPED = Pattern.compile("\\[\\d+,\"[+-]?(\\w+)\",(.*)]");
 
     private ReplyFormatter() {}
 
-    /** The reply to a request in words, with the value if it comes from the key-value store. */
+    /** The reply to a request in words, with the value if it comes from the store or a typed service. */
     public static String of(ClientRequest request, ClientReply reply) {
         if (reply.kind() != ClientReply.Kind.ANSWERED) {
             return reply.describe();
@@ -30,8 +36,7 @@ public final class ReplyFormatter {
             return "nothing" + from;
         }
         try {
-            return (isRead ? format(KvCodec.decodeReply(reply.result())) : format(SessionReply.decode(reply.result())))
-                    + from;
+            return (isRead ? format(reply.result()) : format(SessionReply.decode(reply.result()))) + from;
         } catch (IllegalArgumentException notOurs) {
             return SOME + from;
         }
@@ -40,10 +45,19 @@ public final class ReplyFormatter {
     private static String format(SessionReply reply) {
         return switch (reply.status()) {
             case OPENED -> "session " + reply.clientId();
-            case APPLIED -> format(KvCodec.decodeReply(reply.result()));
-            case REPEATED -> "once more: " + format(KvCodec.decodeReply(reply.result()));
+            case APPLIED -> format(reply.result());
+            case REPEATED -> "once more: " + format(reply.result());
             default -> "session " + reply.status().name().toLowerCase(Locale.ROOT);
         };
+    }
+
+    private static String format(byte[] result) {
+        Matcher typed = TYPED.matcher(text(result));
+        if (!typed.matches()) {
+            return format(KvCodec.decodeReply(result));
+        }
+        String words = typed.group(1) + " " + typed.group(2);
+        return words.length() > CHARACTERS_MAX ? words.substring(0, CHARACTERS_MAX) + " …" : words;
     }
 
     private static String format(KvReply reply) {
