@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ final class Tools {
             "changes the machine; InstallTest runs the installer in a folder");
 
     private static final Pattern OPTION = Pattern.compile("(--[a-z-]+)(=.*)?");
+    private static final Pattern ARGUMENT_GROUP = Pattern.compile("@ArgGroup\\(.*\\)\\s+private (\\w+)");
     private static final Pattern OURS = Pattern.compile("(deploy|bench|zoo|docs)/[\\w./-]+");
     private static final List<String> OF_MAVEN =
             List.of("verify", "package", "install", "test", "spotless:apply", "-pl", "-am");
@@ -138,7 +140,7 @@ final class Tools {
     String texts() throws IOException {
         StringBuilder texts = new StringBuilder();
         for (Path file : benchmarks()) {
-            texts.append(Files.readString(file));
+            texts.append(withArgumentGroups(file));
         }
         texts.append(Files.readString(root.resolve("seaworthy")));
         texts.append(Files.readString(root.resolve(".ci/run")));
@@ -151,11 +153,21 @@ final class Tools {
         }
     }
 
+    /** The source of a benchmark, and those of the classes beside it that declare a group of its options. */
+    private static String withArgumentGroups(Path source) throws IOException {
+        StringBuilder text = new StringBuilder(Files.readString(source));
+        for (MatchResult group :
+                ARGUMENT_GROUP.matcher(text.toString()).results().toList()) {
+            text.append(Files.readString(source.resolveSibling(group.group(1) + ".java")));
+        }
+        return text.toString();
+    }
+
     /** The benchmarks' module is built upon this one, so their options are looked for in its sources. */
     private void bench(Line line) throws IOException {
         String name = line.words().get(1);
         for (Path source : benchmarks()) {
-            String text = Files.readString(source);
+            String text = withArgumentGroups(source);
             if (!text.contains("name = \"" + name + "\"")) {
                 continue;
             }

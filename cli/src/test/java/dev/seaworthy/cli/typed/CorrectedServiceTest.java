@@ -32,7 +32,7 @@ class CorrectedServiceTest {
     private static final long HUGE = 1L << 40;
 
     /** JDK 17 prints it as 1.9999999999999998E23, and JDK 19 and later as 2.0E23. */
-    private static final double PRICE = 2e23;
+    private static final double PRICE = Double.parseDouble("2e23");
 
     interface Shop extends StockTest.Stock {
         Table<String, String> LABELS = Table.of("labels", String.class, String.class);

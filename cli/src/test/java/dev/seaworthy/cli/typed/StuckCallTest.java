@@ -84,13 +84,13 @@ class StuckCallTest {
         Script reading = tx -> {
             while (!released) {
                 tx.get(ROWS, 1L);
-                Thread.yield();
+                Thread.onSpinWait();
             }
             return "";
         };
         Script spinning = tx -> {
             while (!released) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             return "";
         };
@@ -146,23 +146,22 @@ class StuckCallTest {
             UnaryOperator<String> faulty = method.equals("run") ? calls::run : calls::read;
             UnaryOperator<String> other = method.equals("run") ? calls::read : calls::run;
             String fine = scripts.add(tx -> "fine");
-            await(() -> succeeds(() -> faulty.apply(fine)));
+            await(() -> succeeds(faulty, fine));
             while (running.get() < 8) {
                 assertRefused(method, TOO_LONG, () -> faulty.apply(stuck));
             }
             assertRefused(method, "8 earlier calls of it have timed out", () -> faulty.apply(stuck));
             assertEquals(8, running.get());
-            await(() -> succeeds(() -> other.apply(fine)));
+            await(() -> succeeds(other, fine));
             release.release();
-            await(() -> succeeds(() -> faulty.apply(fine)));
+            await(() -> succeeds(faulty, fine));
         }
     }
 
     /** On a busy machine, any call can exceed a short timeout. */
-    private static boolean succeeds(Runnable call) {
+    private static boolean succeeds(UnaryOperator<String> call, String script) {
         try {
-            call.run();
-            return true;
+            return call.apply(script).equals("fine");
         } catch (CallFailedException e) {
             return false;
         }
