@@ -1,9 +1,12 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.Database;
+import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.application.Execution;
+import dev.seaworthy.sim.application.ForwardingEvaluator;
 import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.event.Sentence;
@@ -12,6 +15,7 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** One instance on a node, which is compared with the reference at every call. Not thread safe. */
 final class MonitoredDatabase extends RecordedDatabase {
@@ -199,6 +203,20 @@ final class MonitoredDatabase extends RecordedDatabase {
                                 "STATES_DIFFER",
                                 evidence,
                                 ". To find the cause, include all stored data in the dump"));
+    }
+
+    @Override
+    public Evaluator evaluator() {
+        Evaluator inner = super.evaluator();
+        return inner == null
+                ? null
+                : new ForwardingEvaluator(inner) {
+                    @Override
+                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                        node.host.onCalled(Callback.QUERY);
+                        return inner.prepare(query, failures);
+                    }
+                };
     }
 
     @Override
