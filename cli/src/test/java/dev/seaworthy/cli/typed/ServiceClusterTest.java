@@ -9,15 +9,16 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
-import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,12 +136,39 @@ class ServiceClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void replicaWithOtherRowsHaltsAlthoughItsResultsAgree(boolean onDisk) throws Exception {
-        Table<Long, Boolean> table = Table.of("t", Long.class, Boolean.class);
-        services = id -> Service.of(Runnable.class, tx -> () -> tx.put(table, 0L, id == 3), table);
+    void replicasWithDifferentRulesStoreTheRowsOfTheLeader(boolean onDisk) throws Exception {
+        services = id -> Service.of(Author.class, tx -> new AuthorRules(tx, id));
         try (EmbeddedCluster cluster = start(onDisk)) {
-            ServiceClient.of(Runnable.class, cluster.server(1)).blocking().run();
-            assertEquals(HaltCode.DIVERGED, cluster.server(3).awaitHalt().code());
+            long author =
+                    ServiceClient.of(Author.class, cluster.server(1)).blocking().sign();
+            for (long id = 1; id <= 3; id++) {
+                assertEquals(
+                        author,
+                        ServiceClient.of(Author.class, cluster.server(id))
+                                .blocking()
+                                .read());
+            }
+        }
+    }
+
+    interface Author {
+        long sign();
+
+        @Query
+        long read();
+    }
+
+    record AuthorRules(Transaction tx, long member) implements Author {
+        static final Table<Long, Long> AUTHORS = Table.of("authors", Long.class, Long.class);
+
+        @Override
+        public long sign() {
+            return tx.put(AUTHORS, 0L, member);
+        }
+
+        @Override
+        public long read() {
+            return tx.get(AUTHORS, 0L).orElseThrow();
         }
     }
 
