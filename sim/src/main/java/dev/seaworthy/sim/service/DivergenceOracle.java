@@ -195,7 +195,7 @@ public final class DivergenceOracle {
         @Override
         public StateDigest state() {
             StateDigest state = real.state();
-            return index > 0 && kind == Divergence.Kind.STATE
+            return state != null && index > 0 && kind == Divergence.Kind.STATE
                     ? new StateDigest(state.high(), state.low() + node)
                     : state;
         }
