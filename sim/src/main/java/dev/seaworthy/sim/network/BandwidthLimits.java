@@ -8,6 +8,9 @@ final class BandwidthLimits {
     /** The result for a message that the link drops. */
     static final long DROPPED = -1;
 
+    /** A link is fast again after its fault, so a large message does not block it for minutes beyond that. */
+    private static final long OVERRUN_MAX_NANOS = 5_000_000_000L;
+
     private final int endpoints;
     private final long[] busyUntilNanos;
 
@@ -31,7 +34,8 @@ final class BandwidthLimits {
             if (begin - nowNanos > storm.delayMaxNanos()) {
                 return DROPPED;
             }
-            busyUntilNanos[link] = begin + storm.transmissionNanos(bytes);
+            long latest = Math.max(begin, storm.endNanos()) + OVERRUN_MAX_NANOS;
+            busyUntilNanos[link] = Math.min(begin + storm.transmissionNanos(bytes), latest);
             at = Math.max(at, busyUntilNanos[link]);
         }
         return at;
