@@ -5,7 +5,7 @@ import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Transaction;
 
-/** What each call does. Every replica runs these rules, with a new instance for each call. */
+/** What each call does. The leader runs these rules, with a new instance for each call. */
 record BoxOfficeRules(Transaction tx) implements BoxOffice {
     static final int SEATS = 200;
     static final Table<String, Integer> FREE = Table.of("free", String.class, Integer.class);

@@ -10,7 +10,6 @@ import dev.seaworthy.cli.typed.Scripts.Calls;
 import dev.seaworthy.cli.typed.Scripts.Script;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Transaction;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,24 +70,7 @@ class LargeCallTest {
     @ParameterizedTest
     @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC"})
     void callThatHoldsMoreThanTheHeapFailsAlone(String collector) throws Exception {
-        Path log = home.resolve("log");
-        Process process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-Xmx" + HEAP_MEBIBYTES + "m",
-                        collector,
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        getClass().getName(),
-                        home.resolve("cluster").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertEquals(0, process.waitFor(), Files.readString(log));
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
+        ChildJvm.assertSucceeds(getClass(), home, "-Xmx" + HEAP_MEBIBYTES + "m", collector, "-XX:TieredStopAtLevel=1");
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -11,7 +11,6 @@ import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Transaction;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -61,24 +60,12 @@ class LargeStateTest {
 
     @Test
     void stateBeyondTheHeapIsRestartedTransferredAndRestored(@TempDir Path home) throws Exception {
-        Path log = home.resolve("log");
-        Process process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-Xmx" + HEAP_MEBIBYTES + "m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-Dseaworthy.heaps=" + HEAPS,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        getClass().getName(),
-                        home.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertEquals(0, process.waitFor(), Files.readString(log));
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
+        ChildJvm.assertSucceeds(
+                getClass(),
+                home,
+                "-Xmx" + HEAP_MEBIBYTES + "m",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Dseaworthy.heaps=" + HEAPS);
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -14,8 +14,10 @@ import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,6 +27,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +158,43 @@ class StuckCallTest {
             await(() -> succeeds(other, fine));
             release.release();
             await(() -> succeeds(faulty, fine));
+        }
+    }
+
+    @Test
+    void methodThatIsStuckInManyGroupsAtOnceKeepsOnlySomeThreads() throws Exception {
+        try (Deployment cluster = start(Kind.HOSTS_IN_MEMORY, 1, Duration.ofSeconds(3))) {
+            List<ServiceClient<Calls>> groups = LongStream.rangeClosed(2, 9)
+                    .mapToObj(id -> ServiceClient.of(
+                            Calls.class, cluster.createGroup(id).join()))
+                    .toList();
+            groups.stream()
+                    .flatMap(it -> Stream.generate(() -> it.callAsync(c -> c.read(stuck)))
+                            .limit(12))
+                    .toList()
+                    .forEach(it -> assertRefused("read", "", it));
+
+            assertTrue(running.get() <= 64, running::toString);
+            assertEquals("fine", groups.get(0).blocking().run(scripts.add(tx -> "fine")));
+        }
+    }
+
+    @Test
+    void timerFiresAlthoughSlowCommandsAreAlwaysWaiting() throws Exception {
+        try (Deployment cluster = start(Kind.MEMBERS_IN_MEMORY, 1, Duration.ofMinutes(1))) {
+            ServiceClient<Calls> client = cluster.client(Calls.class);
+            String ring = scripts.add(tx -> Scripts.append(tx, "rung"));
+            // Longer than a heartbeat interval, so that each job ends after one of them.
+            String slow = scripts.add(tx -> {
+                Thread.sleep(300);
+                return Scripts.rows(tx);
+            });
+            Queue<CompletableFuture<String>> calls = new ArrayDeque<>();
+            client.blocking().run(scripts.add(tx -> Scripts.schedule(tx, "due", Duration.ofMillis(500), ring)));
+            for (int sent = 0; calls.size() < 3 || calls.remove().join().isEmpty(); sent++) {
+                assertTrue(sent < 30, "the timer has not fired");
+                calls.add(client.callAsync(it -> it.run(slow)));
+            }
         }
     }
 

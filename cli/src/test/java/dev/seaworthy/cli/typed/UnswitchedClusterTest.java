@@ -24,12 +24,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +55,9 @@ class UnswitchedClusterTest {
 
         @Query
         long points();
+
+        @Query
+        long pointsAfter(Duration work);
     }
 
     @Version(2)
@@ -77,6 +84,15 @@ class UnswitchedClusterTest {
         @Override
         public long points() {
             return tx.get(POINTS, "ann").orElse(0L);
+        }
+
+        @Override
+        public long pointsAfter(Duration work) {
+            long end = System.nanoTime() + work.toNanos();
+            while (System.nanoTime() - end < 0) {
+                LockSupport.parkNanos(end - System.nanoTime());
+            }
+            return points();
         }
     }
 
@@ -145,6 +161,36 @@ class UnswitchedClusterTest {
                     List.of(3L, 3L),
                     List.of(at(cluster, 2).points(), at(cluster, 3).points()));
             assertEquals(Map.of(1L, HaltCode.DIVERGED), halts);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void queryIsLimitedOnlyByItsCaller(boolean onDisk) throws Exception {
+        service = service.withCallTimeout(Duration.ofMillis(100));
+        try (EmbeddedCluster cluster = startWithOnePoint(onDisk, 1)) {
+            assertEquals(1, at(cluster, 1).pointsAfter(Duration.ofSeconds(1)));
+        }
+    }
+
+    @Test
+    void queriesInMemoryRunOneAtATime() throws Exception {
+        try (EmbeddedCluster cluster = startWithOnePoint(false, 1)) {
+            Set<Thread> threads = ConcurrentHashMap.newKeySet();
+            service = Service.of(Points.class, tx -> {
+                threads.add(Thread.currentThread());
+                return new Rules(tx, 1);
+            });
+            ServiceClient<Points> client = ServiceClient.of(Points.class, cluster.restart(1));
+            client.blocking().points();
+            threads.clear();
+
+            Stream.generate(() -> client.callAsync(it -> it.pointsAfter(Duration.ofMillis(50))))
+                    .limit(4)
+                    .toList()
+                    .forEach(CompletableFuture::join);
+
+            assertEquals(1, threads.size());
         }
     }
 

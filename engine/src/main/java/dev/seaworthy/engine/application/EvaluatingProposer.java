@@ -298,7 +298,8 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 host.probe(EvaluationProbe.MEMORY_EXHAUSTED);
                 postpone();
             }
-            returnRest(count);
+            int reached = result.timedOut() ? count + 1 : count;
+            returnRest(count, batch.subList(0, reached).stream().anyMatch(it -> it.timer != null));
             appender.add(ended);
             if (isCurrent()) {
                 appender.flush();
@@ -308,22 +309,27 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             }
         }
 
-        private void returnRest(int from) {
+        private void returnRest(int from, boolean timersHadTheirTurn) {
             List<QueuedCall> rest = batch.subList(from, batch.size());
             job = null;
             batch = null;
-            rest.forEach(this::onVoid);
+            for (QueuedCall call : rest) {
+                if (timersHadTheirTurn && isCurrent() && call.command instanceof ApplicationCommand.FireTimers) {
+                    // Slow timers must not starve commands, nor the reverse.
+                    queue.add(call);
+                } else {
+                    onVoid(call);
+                }
+            }
         }
 
         @Override
         public void onVoid(QueuedCall call) {
             if (!isCurrent()) {
                 appender.refuse(call, host.core().isHalted() ? Reason.HALTED : Reason.NOT_LEADER);
-            } else if (call.execute != null) {
-                queue.putBack(call);
             } else if (call.timer == null) {
-                // Its timers are chosen anew. It goes to the end, so that slow ones cannot starve commands.
-                queue.add(call);
+                // Timers are chosen anew.
+                queue.putBack(call);
             }
         }
 
@@ -332,7 +338,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             if (job != null) {
                 host.probe(EvaluationProbe.JOB_CANCELLED);
                 job.cancel();
-                returnRest(0);
+                returnRest(0, false);
             }
         }
 

@@ -33,10 +33,12 @@ final class InMemoryQueries implements ExternalState, QueryQueue.Source {
 
     @Override
     public boolean query(byte[] query, ReadOutcome.Listener listener) {
-        if (prefix.matches(query)) {
-            queries.add(prefix.remove(query), listener);
+        // Commands run on the replica's thread, and a query beside one could make this replica differ.
+        if (!prefix.matches(query) || hasCommands()) {
+            return false;
         }
-        return prefix.matches(query);
+        queries.add(prefix.remove(query), listener);
+        return true;
     }
 
     @Override
@@ -59,5 +61,10 @@ final class InMemoryQueries implements ExternalState, QueryQueue.Source {
     @Override
     public Evaluator evaluator() {
         return application.evaluator();
+    }
+
+    @Override
+    public boolean hasCommands() {
+        return !application.view().hasOutcomes() && evaluator().hasCommands();
     }
 }

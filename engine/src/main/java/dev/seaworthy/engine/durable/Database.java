@@ -33,6 +33,9 @@ public final class Database {
     private int nextSlot;
     private long snapshotBytes;
     private long deltaBytes;
+    /** The last slot that has held a part of a large outcome since the snapshot; 0 for none. */
+    private int lastSlotOfParts;
+
     private OptionalLong state = OptionalLong.empty();
     private volatile long visibleIndex;
 
@@ -95,6 +98,7 @@ public final class Database {
         nextSlot = record.slot() + 1;
         snapshotBytes = record.slot() == 0 ? record.body().length : snapshotBytes;
         deltaBytes = record.slot() == 0 ? 0 : deltaBytes + record.body().length;
+        lastSlotOfParts = hasParts() ? record.slot() : lastSlotOfParts;
     }
 
     /**
@@ -161,6 +165,10 @@ public final class Database {
         visibleIndex = lastCommand();
         machine.commit(slot, record.encode());
         count(record);
+        // Later deltas may never reach these slots, which can hold 64 MiB.
+        for (; slot == 0 && lastSlotOfParts > 0; lastSlotOfParts--) {
+            machine.commit(lastSlotOfParts, new CommitRecord(lastSlotOfParts, 0, new byte[0]).encode());
+        }
         return results;
     }
 

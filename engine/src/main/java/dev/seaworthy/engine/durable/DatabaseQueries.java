@@ -14,6 +14,11 @@ record DatabaseQueries(ExtensionHost host, DatabaseHandle database, BatchApplier
     }
 
     @Override
+    public boolean hasCommands() {
+        return !batches.view().hasOutcomes() && evaluator().hasCommands();
+    }
+
+    @Override
     public byte[] answer(byte[] query) throws Exception {
         return Objects.requireNonNull(
                         database.get().machine().query(query), "query returned null: return an empty array instead")

@@ -20,7 +20,7 @@ final class JobLane {
     private final DurablePorts ports;
     private final StateWorkers.Lane lane;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
-    private int running;
+    private boolean running;
     private long startedNanos;
     private boolean failed;
 
@@ -83,7 +83,7 @@ final class JobLane {
             }
         };
         Runnable done = () -> {
-            running--;
+            running = false;
             completion[0].run();
             startWaiting();
         };
@@ -92,15 +92,15 @@ final class JobLane {
     }
 
     private void startWaiting() {
-        while (!failed && !waiting.isEmpty() && running == 0) {
-            running++;
+        while (!failed && !waiting.isEmpty() && !running) {
+            running = true;
             startedNanos = host.now();
             waiting.remove().run();
         }
     }
 
     boolean isRunning() {
-        return running > 0;
+        return running;
     }
 
     /** When the last job was started; {@link Long#MAX_VALUE} if none runs. */
@@ -110,6 +110,6 @@ final class JobLane {
 
     /** The number of jobs that wait or run. */
     int size() {
-        return running + waiting.size();
+        return waiting.size() + (running ? 1 : 0);
     }
 }

@@ -20,6 +20,9 @@ public final class QueryQueue {
         /** Null if it has none. */
         Evaluator evaluator();
 
+        /** Whether every replica still runs every command. Queries then have no timeout, as in release 0.5.0. */
+        boolean hasCommands();
+
         /** Answers a query if there is no evaluator. Called by a worker. */
         default byte[] answer(byte[] query) throws Exception {
             throw new UnsupportedOperationException("the evaluator answers all queries");
@@ -121,8 +124,9 @@ public final class QueryQueue {
         private final Waiting query;
         private final long appliedIndex = host.replica().appliedIndex();
 
-        // Null without an evaluator.
+        /** Null without an evaluator. */
         private final Evaluator.Query task;
+        /** Null if it has no timeout. */
         private final CallWatchdog watchdog;
 
         private volatile boolean begun;
@@ -135,7 +139,8 @@ public final class QueryQueue {
             this.query = query;
             Evaluator evaluator = source.evaluator();
             task = evaluator == null ? null : evaluator.prepare(query.bytes(), ports.failures());
-            watchdog = evaluator == null ? null : new CallWatchdog(host, evaluator.timeoutNanos());
+            watchdog =
+                    evaluator == null || source.hasCommands() ? null : new CallWatchdog(host, evaluator.timeoutNanos());
         }
 
         void start() {
@@ -169,13 +174,13 @@ public final class QueryQueue {
         }
 
         private void scheduleCheck() {
-            if (task != null) {
+            if (watchdog != null) {
                 nextCheckNanos = Math.min(nextCheckNanos, watchdog.nextDeadlineNanos());
             }
         }
 
         void check() {
-            if (task != null && watchdog.sample(host.now(), begun ? 0 : CallWatchdog.NO_CALL, task.progress())) {
+            if (watchdog != null && watchdog.sample(host.now(), begun ? 0 : CallWatchdog.NO_CALL, task.progress())) {
                 host.probe(EvaluationProbe.CALL_TIMED_OUT);
                 running.remove(query.id());
                 listeners.remove(query.id()).onOutcome(new ReadOutcome.Answered(appliedIndex, task.timeOut()));

@@ -11,12 +11,16 @@ import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.engine.session.SessionReply;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +39,7 @@ class DatabaseTest {
     private long index;
 
     /** Schedules a timer and publishes an event for each command. Only its records are stored. */
-    private final class Machine implements DurableStateMachine {
+    private class Machine implements DurableStateMachine {
         @Override
         public byte[] apply(CommandContext context, byte[] command) throws IOException {
             String text = new String(command, UTF_8).strip();
@@ -122,6 +126,42 @@ class DatabaseTest {
     private static ApplicationCommand command(int version, long sequence, String text) {
         return new ApplicationCommand.Submit(
                 version, new SessionCommand.Execute(1, sequence, text.getBytes(UTF_8)).encode());
+    }
+
+    private final class OutcomeMachine extends Machine implements EvaluatingHandler {
+        @Override
+        public Evaluator evaluator() {
+            return (Evaluator) Proxy.newProxyInstance(
+                    Evaluator.class.getClassLoader(),
+                    new Class<?>[] {Evaluator.class},
+                    (proxy, method, arguments) -> 0L);
+        }
+
+        @Override
+        public byte[] applyOutcome(CommandContext context, String timerId, InputStream outcome) {
+            return new byte[0];
+        }
+    }
+
+    @Test
+    void partsOfAnAppliedOutcomeDoNotStayInTheRecords() throws Exception {
+        Database database = Database.open(new OutcomeMachine(), APPLICATION, LIMITS);
+        apply(database, new ApplicationCommand.Submit(1, new SessionCommand.Open(7).encode()));
+        apply(database, new ApplicationCommand.EnableOutcomes(false));
+        for (int part = 0; part < 20; part++) {
+            apply(database, new ApplicationCommand.Outcome(part, part + 1, part, null, null, new byte[1000]));
+        }
+        SessionCommand.Execute execute = new SessionCommand.Execute(1, 1, new byte[0]);
+
+        apply(database, new ApplicationCommand.Outcome(20, 21, 20, execute, null, new byte[1]));
+
+        assertEquals(21, database.application().view().outcomes().lastId());
+        assertEquals(0, records.values().stream().filter(it -> it.length > 1000).count());
+        assertEquals(
+                database.application().digest(),
+                Database.open(new OutcomeMachine(), APPLICATION, LIMITS)
+                        .application()
+                        .digest());
     }
 
     @Test

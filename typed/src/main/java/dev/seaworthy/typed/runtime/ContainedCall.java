@@ -7,13 +7,13 @@ import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
+import java.util.concurrent.Semaphore;
 
 /**
  * One call on a worker, whatever its rules do: every failure but that of the database becomes its result. For a single
  * use.
  */
 final class ContainedCall {
-    private static final Contract BUILT_IN = Contract.of(TimerAdministration.class);
 
     private final Definition definition;
     private final CallControl control;
@@ -42,11 +42,7 @@ final class ContainedCall {
         this.request = request;
         this.timerId = timerId;
         String name = Decoder.firstStringOf(request);
-        method = contractOf(name).methods().containsKey(name) ? name : "";
-    }
-
-    private Contract contractOf(String name) {
-        return BUILT_IN.methods().containsKey(name) ? BUILT_IN : definition.contract;
+        method = definition.contractOf(name).methods().containsKey(name) ? name : "";
     }
 
     /**
@@ -54,15 +50,16 @@ final class ContainedCall {
      * @throws StoreException if the database has failed
      */
     Execution.Result run(State state, StateDigest seed, Precondition precondition) {
-        if (definition.stuckCalls.refuses(method)) {
-            return fail(state, Failures.stuck(method, timerId));
-        }
         control.onCallBegun(method, timerId);
         Execution.Result result;
+        Semaphore permit = null;
         try {
             // A cancellation before the beginning has interrupted no thread.
             control.requireWanted();
-            result = decodeAndRun(state, seed, precondition);
+            permit = definition.stuckCalls.admit(method, control);
+            result = permit == null
+                    ? fail(state, Failures.stuck(method, timerId))
+                    : decodeAndRun(state, seed, precondition);
         } catch (RulesFailedException e) {
             result = fail(state, Failures.thrown(method, timerId, e.getCause()));
         } catch (Throwable e) {
@@ -70,6 +67,9 @@ final class ContainedCall {
             result = fail(state, Failures.thrown(method, timerId, e));
         } finally {
             control.onCallEnded();
+            if (permit != null) {
+                permit.release();
+            }
         }
         control.requireIntactDatabase();
         return result;
@@ -82,7 +82,10 @@ final class ContainedCall {
         Request decoded;
         try {
             decoded = Request.decode(
-                    contractOf(method), kind, request, seed == null ? definition.contract.version() : state.version());
+                    definition.contractOf(method),
+                    kind,
+                    request,
+                    seed == null ? definition.contract.version() : state.version());
         } catch (InvalidValueException | LimitExceededException e) {
             if (timerId != null) {
                 throw e;

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 /** A service with its rules, tables and topics, checked. Thread-safe. */
 public final class Definition {
+    private static final Contract BUILT_IN = Contract.of(TimerAdministration.class);
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
 
     /** Above the time after which a database counts as hung, and below that for which a client waits. */
@@ -114,5 +115,10 @@ public final class Definition {
         return Stream.concat(tables.values().stream(), Stream.of(TableFormat.SEQUENCES, TableFormat.TIMERS))
                 .flatMap(it -> it.dump(rows))
                 .collect(Collectors.joining("; "));
+    }
+
+    /** The contract in which to look for a method. */
+    Contract contractOf(String method) {
+        return BUILT_IN.methods().containsKey(method) ? BUILT_IN : contract;
     }
 }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
@@ -173,8 +174,11 @@ final class Dispatcher {
     byte[] query(State committed, byte[] query) {
         Request request;
         try {
-            request =
-                    Request.decode(definition.contract, ServiceMethod.Kind.QUERY, query, definition.contract.version());
+            request = Request.decode(
+                    definition.contractOf(Decoder.firstStringOf(query)),
+                    ServiceMethod.Kind.QUERY,
+                    query,
+                    definition.contract.version());
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(committed, e.getMessage());
         }
