@@ -23,9 +23,6 @@ public final class RemainingTimers {
     /** Timers may schedule others, and periodic ones never end. */
     private static final int ROUNDS = 3;
 
-    /** Each outcome is an entry of its own. */
-    private static final int OUTCOMES_PER_ROUND_MAX = 200;
-
     private RemainingTimers() {}
 
     /** An instance outside the cluster. */
@@ -64,7 +61,7 @@ public final class RemainingTimers {
             }
             LogEntry last = log.at(log.lastCommandUpTo(index)).entry();
             timeNanos = Math.max(timeNanos, last.timeNanos());
-            int entries = log.view().hasOutcomes() ? Math.min(timers.size(), OUTCOMES_PER_ROUND_MAX) : 1;
+            int entries = log.view().hasOutcomes() ? timers.size() : 1;
             for (int left = entries; left > 0 && isDue(log.view(), timeNanos); left--) {
                 ApplicationCommand command = log.view().hasOutcomes()
                         ? outcomeOfFirstTimer(log.view(), reference.evaluator(), last.term(), index)

@@ -77,7 +77,8 @@ final class ScratchChecks {
             if (subject.workload() instanceof InspectingWorkload inspecting) {
                 orWarn(
                                 progress -> inspecting.warningsFrom(sample, progress),
-                                failure -> "the workload's own checks did not finish: " + Stacks.describe(failure))
+                                failure -> "the workload's own checks did not finish: " + Stacks.describe(failure),
+                                warning -> findings.accept(List.of(warning)))
                         .ifPresent(findings);
             }
         }
@@ -150,6 +151,11 @@ final class ScratchChecks {
     }
 
     private <T> Optional<T> orWarn(Work<T> work, Function<Throwable, String> warning) {
+        return orWarn(work, warning, warnings);
+    }
+
+    private static <T> Optional<T> orWarn(
+            Work<T> work, Function<Throwable, String> warning, Consumer<String> receiver) {
         try {
             return Optional.ofNullable(WatchedRun.of(progress -> {
                 try {
@@ -159,7 +165,7 @@ final class ScratchChecks {
                 }
             }));
         } catch (CompletionException | EndlessRunException e) {
-            warnings.accept(warning.apply(Objects.requireNonNullElse(e.getCause(), e)));
+            receiver.accept(warning.apply(Objects.requireNonNullElse(e.getCause(), e)));
             return Optional.empty();
         }
     }

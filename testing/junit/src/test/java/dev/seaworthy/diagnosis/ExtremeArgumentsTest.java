@@ -233,5 +233,6 @@ class ExtremeArgumentsTest {
                 List.of(".*settle calls File.exists, .*publish an event.*", "extreme arguments were not tried.*"),
                 warnings(simulation));
         assertThrows(IllegalStateException.class, simulation.strict()::inOneGroup);
+        assertEquals(List.of(), warnings(simulation.withoutCodeCheck()));
     }
 }

@@ -324,13 +324,49 @@ class ServiceMistakesTest {
     }
 
     @Test
-    void bugInATimerFailsTheTestWhateverItsClause() {
-        assertFinds(expiringWith(IllegalStateException::new), "expire\\(\\d\\) threw java.lang.IllegalStateException");
+    void bugInATimerIsNamedWhateverItsClause() {
+        assertWarns(expiringWith(IllegalStateException::new), "expire threw java.lang.IllegalStateException");
     }
 
     @Test
     void businessErrorOfATimerIsAWarning() {
         assertWarns(expiringWith(() -> new RejectedException("gone")), "expire has thrown a business error");
+    }
+
+    interface Alarms {
+        void set();
+
+        @OnTimer
+        void ring(Tone tone);
+    }
+
+    /** Stands for a constructor that has become stricter since the timer was scheduled. */
+    record Tone(String name) {
+        private static final String LOUD = "loud";
+
+        @SuppressWarnings({"StringEquality", "ReferenceEquality"}) // only a decoded name is another object
+        Tone {
+            if (name != LOUD) {
+                throw new IllegalArgumentException("no such tone");
+            }
+        }
+    }
+
+    private record AlarmRules(Transaction tx) implements Alarms {
+        @Override
+        public void set() {
+            tx.schedule("alarm", Duration.ZERO, Alarms.class, it -> it.ring(new Tone(Tone.LOUD)));
+        }
+
+        @Override
+        public void ring(Tone tone) {}
+    }
+
+    @Test
+    void timerWhoseArgumentsCannotBeReadFailsTheTest() {
+        assertFinds(
+                ServiceSimulation.of(Service.of(Alarms.class, AlarmRules::new)).calls((alarms, turn) -> alarms.set()),
+                "a timer's call of ring .*no such tone");
     }
 
     private static void assertWarns(ServiceSimulation<?> service, String text) {

@@ -75,8 +75,12 @@ final class CallBudget {
             }
         }
         stopCall(thread);
-        // If the call cannot be stopped and fills the heap, the error should reach its thread and not this one.
-        thread.join(END_MILLIS_MAX);
+        // If the call cannot be stopped and fills the heap, the error should reach its thread and not a later test.
+        for (long heapBytes = 0;
+                thread.isAlive() && heapBytes < Runtime.getRuntime().totalMemory(); ) {
+            heapBytes = Runtime.getRuntime().totalMemory();
+            thread.join(END_MILLIS_MAX);
+        }
         return false;
     }
 

@@ -71,13 +71,14 @@ final class CallChecker implements CallObserver {
     /** Production contains these failures, but the test must still find them. */
     @Override
     public void onFailed(Invocation call, CallFailure failure, boolean isAnswered) {
-        boolean isTimer = failure.timerId() != null;
         if (failure.cause() == CallFailure.Cause.REJECTED) {
             warnings.accept("a timer's call of " + failure.method() + " has thrown a business error, so the timer is"
                     + " logged and parked: if there is nothing to do, return instead");
-        } else if (failure.thrown() != null
-                && (!isAnswered || isTimer && failure.cause() == CallFailure.Cause.EXCEPTION)) {
+        } else if (failure.thrown() != null && !isAnswered) {
             throw bug(call, failure.thrown());
+        } else if (failure.timerId() != null && failure.cause() == CallFailure.Cause.EXCEPTION) {
+            warnings.accept("a timer's call of " + failure.method() + " threw " + Stacks.describe(failure.thrown())
+                    + ", which only its wide throws clause allows, so the timer is logged and parked");
         }
     }
 

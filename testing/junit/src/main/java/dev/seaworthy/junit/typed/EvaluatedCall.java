@@ -6,6 +6,8 @@ import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.ForwardingEvaluator;
 import dev.seaworthy.sim.application.Mistake;
+import dev.seaworthy.sim.application.MonitoredMachine;
+import dev.seaworthy.sim.application.ViolationException;
 import dev.seaworthy.typed.runtime.CallObserver;
 import dev.seaworthy.typed.runtime.CallOutcome;
 import dev.seaworthy.typed.runtime.Execution;
@@ -87,7 +89,7 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
     /** Runs the call again, on the state before its outcome. */
     Repetition repeatOn(MemoryMachine machine) {
         Repetition repetition = new Repetition(this);
-        Evaluator.Batch batch = machine.evaluator(repetition).begin(basis, failure -> {});
+        Evaluator.Batch batch = machine.evaluator(repetition).begin(basis, failure -> repetition.failure = failure);
         batch.open(List.of());
         repetition.outcome = CallOutcome.decode(batch.evaluate(call));
         batch.close();
@@ -102,6 +104,9 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
 
         /** Null unless the rules have answered. */
         private Execution execution;
+
+        /** Null unless the call has failed. */
+        private CallFailure failure;
 
         private Repetition(EvaluatedCall original) {
             this.original = original;
@@ -120,6 +125,13 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
 
         /** @param after the state that the original outcome has left */
         void check(CallChecker checker, State after) {
+            if (observed.isEmpty() && failure != null && failure.thrown() != null) {
+                throw new ViolationException(
+                        MonitoredMachine.ANSWERS,
+                        "THREW",
+                        "a timer's call of " + failure.method() + " cannot be read: " + failure.description(),
+                        failure.thrown());
+            }
             CallOutcome logged = CallOutcome.decode(original.outcome());
             String difference = differenceFrom(logged);
             if (difference.isEmpty() || execution == null && !observed.isEmpty()) {

@@ -9,16 +9,18 @@ import java.util.stream.Stream;
 enum Hazard {
     /** A source of values on which simulated replicas can agree although real ones do not. */
     INPUT(
-            "java\\.(\\w+\\.)+\\w+\\.(now|dateNow)\\((?!Ljava/time/Clock)",
-            "java\\.time\\.(Clock\\.(system\\w*|tick[A-Z]\\w+)|InstantSource\\.system|ZoneId\\.systemDefault)\\(",
+            "java\\.(\\w+\\.)+\\w+\\.now\\((?!Ljava/time/Clock)",
+            "java\\.time\\.(Clock\\.system\\w*|ZoneId\\.systemDefault)\\(",
             "java\\.lang\\.(System\\.(currentTimeMillis|getenv|getProperty)|Math\\.random)\\(",
             "java\\.lang\\.(Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean)\\(",
             "java\\.util\\.(UUID\\.randomUUID|concurrent\\.ThreadLocalRandom\\.current)\\(",
-            "java\\.(\\w+\\.)+(\\w*Random|Date)\\.<init>\\(\\)",
-            "java\\.util\\.(\\w*Calendar\\.getInstance\\(|GregorianCalendar\\.<init>\\((?!I))"),
+            "java\\.(\\w+\\.)+(\\w*Random|Date)\\.<init>\\(\\)"),
 
-    /** A source that often serves only logging, or that the runs expose if a result depends on it. */
-    DOUBTFUL_INPUT(
+    /** Any other such source. Additions belong here, because an {@link #INPUT} fails existing tests. */
+    OTHER_INPUT(
+            "java\\.time\\.(Clock\\.tick[A-Z]\\w+|InstantSource\\.system)\\(",
+            "java\\.time\\.chrono\\.\\w+\\.dateNow\\((?!Ljava/time/Clock)",
+            "java\\.util\\.(\\w*Calendar\\.getInstance\\(|GregorianCalendar\\.<init>\\((?!I))",
             "java\\.lang\\.(System\\.(nanoTime|getProperties)|StrictMath\\.random|ProcessHandle\\.current)\\(",
             "java\\.lang\\.(Runtime\\.(availableProcessors|\\w+Memory)\\(|management\\.ManagementFactory\\.)",
             "java\\.util\\.((Locale|TimeZone)\\.getDefault\\(|prefs\\.Preferences\\.)",
@@ -63,7 +65,7 @@ enum Hazard {
                 Stream.of(values()).filter(it -> call.matches(it.calls)).findFirst();
         // A calendar begins at the present, but its creator may replace that. Then only its time zone matters.
         return call.matches(NEW_CALENDAR) && caller.calls().stream().anyMatch(it -> it.matches(CALENDAR_RESET))
-                ? found.filter(any -> !call.descriptor().contains("TimeZone")).map(any -> DOUBTFUL_INPUT)
+                ? found.filter(any -> !call.descriptor().contains("TimeZone"))
                 : found;
     }
 
@@ -72,7 +74,7 @@ enum Hazard {
         return this == SIDE_EFFECT
                 ? ", but rules can run more than once, and for calls that never commit: publish an event and let a"
                         + " subscriber act on it, or pass the data as an argument"
-                : ", so replicas can differ: use the time and the random values of the transaction, and keep settings"
+                : ", so two runs of a call can differ: use the time and the random values of the transaction, and keep settings"
                         + " in a table. If no command depends on it, use withoutCodeCheck()";
     }
 }

@@ -132,7 +132,10 @@ public final class ServiceSimulation<S> {
                 new Checks(checks.invariants(), checks.specification(), checks.readsCode(), checks.isStrict(), false));
     }
 
-    /** Allows the rules to call clocks, random numbers, settings, files and the network, for example for logging. */
+    /**
+     * Allows the rules to call clocks, random numbers, settings, files and the network, for example for logging.
+     * Extreme arguments are then not tried, because they could do harm outside the test.
+     */
     public ServiceSimulation<S> withoutCodeCheck() {
         return with(new Checks(
                 checks.invariants(), checks.specification(), false, checks.isStrict(), checks.hasOutcomes()));
@@ -187,7 +190,7 @@ public final class ServiceSimulation<S> {
         Definition definition = definitionOf(service);
         List<CodeCheck.Warning> code = checks.readsCode() ? CodeCheck.run(definition) : List.of();
         ServiceWorkload workload = new ServiceWorkload(
-                new ScriptedWorkload<>(service.type(), scripts), definition, code, findings, checks.isStrict());
+                new ScriptedWorkload<>(service.type(), scripts), definition, code, findings, checks);
         if (checks.isStrict() && !code.isEmpty()) {
             throw new IllegalStateException(String.join("\n", workload.warningsBeforeSeeds()));
         }

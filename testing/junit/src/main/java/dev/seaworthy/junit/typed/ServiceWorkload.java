@@ -7,13 +7,22 @@ import dev.seaworthy.sim.testing.Workload;
 import dev.seaworthy.typed.runtime.Definition;
 import java.util.List;
 
-/** The scripts of a service, with the checks that surround their runs. Thread safe. */
+/**
+ * The scripts of a service, with the checks that surround their runs. Thread safe.
+ *
+ * @param code the warnings of the code check, if that runs
+ */
 record ServiceWorkload(
-        Workload scripts, Definition definition, List<CodeCheck.Warning> code, Findings findings, boolean isStrict)
+        Workload scripts, Definition definition, List<CodeCheck.Warning> code, Findings findings, Checks checks)
         implements InspectingWorkload {
     @Override
     public Call next(Turn turn) {
         return scripts.next(turn);
+    }
+
+    @Override
+    public boolean isStrict() {
+        return checks.isStrict();
     }
 
     @Override
@@ -28,7 +37,10 @@ record ServiceWorkload(
 
     @Override
     public List<String> warningsFrom(List<Sampled> sample, Runnable progress) throws Exception {
-        // With an empty name, such rules could delete other files than those of the test.
+        // With an empty name, rules with side effects could delete other files than those of the test.
+        if (!checks.readsCode()) {
+            return List.of();
+        }
         return code.stream().anyMatch(it -> it.hazard() == Hazard.SIDE_EFFECT)
                 ? List.of("extreme arguments were not tried, because the rules have side effects")
                 : new ExtremeArguments(definition, progress).tryOn(sample);

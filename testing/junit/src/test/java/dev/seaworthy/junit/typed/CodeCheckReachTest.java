@@ -1,7 +1,6 @@
 package dev.seaworthy.junit.typed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
@@ -117,16 +116,16 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void constructorOfAnArgumentFails() {
-        assertFails("new Offer calls Instant.now during Nested.place", Nested.class, tx -> new Nested() {});
-        assertFails("new Offer calls Instant.now during Timed.expire", Timed.class, tx -> new Timed() {});
+    void constructorOfAnArgumentIsAWarning() {
+        assertWarns("new Offer calls Instant.now during Nested.place", Nested.class, tx -> new Nested() {});
+        assertWarns("new Offer calls Instant.now during Timed.expire", Timed.class, tx -> new Timed() {});
     }
 
     @Test
-    void accessorOfAResultOrOfAnErrorFails() {
+    void accessorOfAResultOrOfAnErrorIsAWarning() {
         String call = "Stamp.millis calls System.currentTimeMillis during ";
-        assertFails(call + "Returning.stamp", Returning.class, tx -> new Returning() {});
-        assertFails(call + "Throwing.place", Throwing.class, tx -> new Throwing() {});
+        assertWarns(call + "Returning.stamp", Returning.class, tx -> new Returning() {});
+        assertWarns(call + "Throwing.place", Throwing.class, tx -> new Throwing() {});
     }
 
     record Reading(Transaction tx) implements Job {
@@ -149,9 +148,9 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void recordOfATableOrOfATopicFails() {
-        assertFails("new Offer calls Instant.now during Reading.run", Job.class, Reading::new);
-        assertFails("Stamp.millis calls System.currentTimeMillis during Publishing.run", Job.class, Publishing::new);
+    void recordOfATableOrOfATopicIsAWarning() {
+        assertWarns("new Offer calls Instant.now during Reading.run", Job.class, Reading::new);
+        assertWarns("Stamp.millis calls System.currentTimeMillis during Publishing.run", Job.class, Publishing::new);
     }
 
     @Test
@@ -199,10 +198,13 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void settingInAConstantFails() {
-        assertFails(
-                "Settings.<clinit> calls Integer.getInteger during BySetting.run", Job.class, tx -> new BySetting());
-        assertFails("Plan.<clinit> calls Long.getLong during Plans.limit", Plans.class, tx -> new Plans() {});
+    void settingInAConstantIsAWarning() {
+        assertEquals(
+                List.of(
+                        "Settings.<clinit> calls System.getenv during BySetting.run",
+                        "Settings.<clinit> calls Integer.getInteger during BySetting.run"),
+                warnings(Job.class, tx -> new BySetting()));
+        assertWarns("Plan.<clinit> calls Long.getLong during Plans.limit", Plans.class, tx -> new Plans() {});
     }
 
     static final class Metrics {
@@ -287,9 +289,9 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void everyWallClockFails() {
-        assertFails("ByCalendar.run calls Calendar.getInstance", Job.class, tx -> new ByCalendar());
-        assertFails("BySource.run calls InstantSource.system", Job.class, tx -> new BySource());
+    void otherWallClockIsAWarning() {
+        assertWarns("ByCalendar.run calls Calendar.getInstance", Job.class, tx -> new ByCalendar());
+        assertWarns("BySource.run calls InstantSource.system", Job.class, tx -> new BySource());
     }
 
     record Risky(HttpClient client, File file, List<String> words) implements Job {
@@ -349,11 +351,8 @@ class CodeCheckReachTest {
         assertEquals(List.of(), warnings(Job.class, Correct::new));
     }
 
-    private static <S> void assertFails(String expected, Class<S> type, Function<Transaction, S> rules) {
-        assertEquals(
-                expected,
-                withoutRemedy(assertThrows(IllegalStateException.class, () -> warnings(type, rules))
-                        .getMessage()));
+    private static <S> void assertWarns(String expected, Class<S> type, Function<Transaction, S> rules) {
+        assertEquals(List.of(expected), warnings(type, rules));
     }
 
     private static <S> List<String> warnings(Class<S> type, Function<Transaction, S> rules) {

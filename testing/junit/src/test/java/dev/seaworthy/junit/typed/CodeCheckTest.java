@@ -294,7 +294,7 @@ class CodeCheckTest {
     private static void assertFinds(String expected, Function<Transaction, Offers> rules) {
         String message =
                 assertThrows(IllegalStateException.class, () -> check(rules)).getMessage();
-        assertEquals(expected, message.substring(0, message.indexOf(", so replicas can differ")));
+        assertEquals(expected, message.substring(0, message.indexOf(", so two runs of a call can differ")));
     }
 
     private static void check(Function<Transaction, Offers> rules) {
