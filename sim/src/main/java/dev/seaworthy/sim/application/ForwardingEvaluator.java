@@ -5,6 +5,7 @@ import dev.seaworthy.engine.evaluation.Evaluator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Passes everything on to another evaluator, so that a subclass can change a part. */
@@ -13,6 +14,18 @@ public class ForwardingEvaluator implements Evaluator {
 
     public ForwardingEvaluator(Evaluator inner) {
         this.inner = inner;
+    }
+
+    /** Changes how an evaluator prepares its queries; null for null. */
+    public static Evaluator aroundQueries(Evaluator inner, Function<Supplier<Query>, Query> wrapper) {
+        return inner == null
+                ? null
+                : new ForwardingEvaluator(inner) {
+                    @Override
+                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                        return wrapper.apply(() -> inner.prepare(query, failures));
+                    }
+                };
     }
 
     /** A query that ends at once, as every job of the simulator does. */

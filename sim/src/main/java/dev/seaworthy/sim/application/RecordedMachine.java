@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.application;
 
 import dev.seaworthy.engine.digest.DigestSource;
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -13,7 +12,6 @@ import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.StateDigest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.Consumer;
 
 /** A state machine in memory whose calls are recorded. Not thread safe. */
 public final class RecordedMachine extends CallRecorder
@@ -64,15 +62,7 @@ public final class RecordedMachine extends CallRecorder
 
     @Override
     public Evaluator evaluator() {
-        Evaluator inner = super.evaluator();
-        return inner == null
-                ? null
-                : new ForwardingEvaluator(inner) {
-                    @Override
-                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
-                        return monitored.prepare(() -> inner.prepare(query, failures));
-                    }
-                };
+        return ForwardingEvaluator.aroundQueries(super.evaluator(), monitored::prepare);
     }
 
     @Override

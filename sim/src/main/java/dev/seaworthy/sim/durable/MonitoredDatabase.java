@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.Database;
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.sim.application.Callback;
@@ -15,7 +14,6 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** One instance on a node, which is compared with the reference at every call. Not thread safe. */
 final class MonitoredDatabase extends RecordedDatabase {
@@ -207,16 +205,10 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public Evaluator evaluator() {
-        Evaluator inner = super.evaluator();
-        return inner == null
-                ? null
-                : new ForwardingEvaluator(inner) {
-                    @Override
-                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
-                        node.host.onCalled(Callback.QUERY);
-                        return inner.prepare(query, failures);
-                    }
-                };
+        return ForwardingEvaluator.aroundQueries(super.evaluator(), query -> {
+            node.host.onCalled(Callback.QUERY);
+            return query.get();
+        });
     }
 
     @Override

@@ -122,9 +122,9 @@ final class CallMonitor implements AttemptMonitor {
         if (!timed) {
             timed = true;
             cluster.timing.onRequestEnded(group, node, arrivedNanos);
-            group.service.onCallEnded(node, arrivedNanos, reply);
+            group.service.onCallEnded(node, arrivedNanos, proposal != null, reply);
             if (waitsForCatalog && reply == null && isUnknownToHost()) {
-                cluster.catalogGroup.service.onCallEnded(node, arrivedNanos, null);
+                cluster.catalogGroup.service.onCallEnded(node, arrivedNanos, false, null);
             }
         }
     }

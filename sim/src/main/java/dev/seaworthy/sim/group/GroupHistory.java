@@ -8,6 +8,7 @@ import dev.seaworthy.checker.Witness;
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.session.SessionReply;
@@ -314,7 +315,11 @@ final class GroupHistory {
     void onOutcome(Proposal proposal, ProposalOutcome outcome) {
         proposed.remove(proposal);
         proposal.refused = outcome instanceof ProposalOutcome.Refused;
-        overloadedNanos = proposal.refused && exceedsWindow(proposal) ? cluster.world.now() : overloadedNanos;
+        overloadedNanos = outcome instanceof ProposalOutcome.Refused refused
+                        && refused.reason() == Reason.TOO_MANY_UNCOMMITTED_BYTES
+                        && exceedsWindow(proposal)
+                ? cluster.world.now()
+                : overloadedNanos;
         checkExact(proposal);
         if (outcome instanceof ProposalOutcome.Committed committed) {
             group.oracles.acknowledged(committed.id().index(), committed.id().term());

@@ -127,7 +127,7 @@ final class GroupServiceOracle implements ReplicaSet {
     }
 
     /** @param reply null if there is none within the bound */
-    void onCallEnded(int node, long arrivedNanos, GroupReply<?> reply) {
+    void onCallEnded(int node, long arrivedNanos, boolean isProposal, GroupReply<?> reply) {
         boolean redirected = reply instanceof GroupReply.Failed<?> failed
                 && failed.failure() == GroupReply.Failure.NOT_LEADER
                 && failed.nextNodeId() == group.oracles.leader()
@@ -138,6 +138,9 @@ final class GroupServiceOracle implements ReplicaSet {
                         || cluster.upgrades() && arrivedNanos < group.history.upgradedNanos + world.timeoutNanos());
         String excuse =
                 awaitsVersions ? "a broken member may run a release without the feature" : excuse(node, arrivedNanos);
+        if (excuse == null && isProposal && group.history.isOverloaded(arrivedNanos)) {
+            excuse = "a queue or a budget is exhausted";
+        }
         if (world.judges(Check.CALL_SUCCEEDS, excuse, "a group")
                 && !redirected
                 && !(reply instanceof GroupReply.Done)) {
@@ -155,10 +158,7 @@ final class GroupServiceOracle implements ReplicaSet {
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     String excuse(int node, long arrivedNanos) {
         String excuse = model.excuse(node, arrivedNanos);
-        return excuse == null
-                        && (group.flooders > 0
-                                || group.history != null && group.history.isOverloaded(arrivedNanos)
-                                || cluster.port(node).isOutOfBudget())
+        return excuse == null && (group.flooders > 0 || cluster.port(node).isOutOfBudget())
                 ? "a queue or a budget is exhausted"
                 : excuse;
     }

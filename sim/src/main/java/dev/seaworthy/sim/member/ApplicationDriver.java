@@ -182,7 +182,8 @@ final class ApplicationDriver {
                     || required.isMetBy(node.application().hosted())) {
                 continue;
             }
-            if (leader.configuration().contains(node.member()) && required.needsAllMembers()) {
+            if (leader.configuration().contains(node.member())
+                    && (required.needsAllMembers() || hasRunCommands() || hasHeard(leader, node))) {
                 world.report(
                         "Capability",
                         "EARLY_UPGRADE",
@@ -193,6 +194,18 @@ final class ApplicationDriver {
             }
             world.schedule(world.now(), EventKind.SERVER_TASK, node.id, 0, () -> upgradeNow(node));
         }
+    }
+
+    private boolean hasRunCommands() {
+        return log.between(0, Long.MAX_VALUE).stream()
+                .anyMatch(it -> !it.calls().isEmpty());
+    }
+
+    /** Whether a member must have answered a leader that has asked it. */
+    private boolean hasHeard(SimNode leader, SimNode member) {
+        return member.isUp()
+                && world.scenario().network().hasNoNoise()
+                && world.disturbances().count(leader.id) + world.disturbances().count(member.id) == 0;
     }
 
     private void upgradeNow(SimNode node) {

@@ -8,9 +8,6 @@ final class BandwidthLimits {
     /** The result for a message that the link drops. */
     static final long DROPPED = -1;
 
-    /** A link is fast again after its fault, so a large message does not block it for minutes beyond that. */
-    private static final long OVERRUN_MAX_NANOS = 5_000_000_000L;
-
     private final int endpoints;
     private final long[] busyUntilNanos;
 
@@ -34,7 +31,8 @@ final class BandwidthLimits {
             if (begin - nowNanos > storm.delayMaxNanos()) {
                 return DROPPED;
             }
-            long latest = Math.max(begin, storm.endNanos()) + OVERRUN_MAX_NANOS;
+            // The bytes that remain when the fault ends leave at full speed.
+            long latest = Math.max(begin, storm.endNanos());
             busyUntilNanos[link] = Math.min(begin + storm.transmissionNanos(bytes), latest);
             at = Math.max(at, busyUntilNanos[link]);
         }

@@ -7,7 +7,6 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
-import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 
@@ -93,12 +92,10 @@ final class ProgressMonitor {
                                             >= world.now() - seen.electedNanos())
                     && world.disturbances().healthyNanos(leader) >= world.now() - seen.electedNanos();
             boolean isExact = wasFast && service.isStrict();
-            // A call that waits for its evaluation is in no log, so the checks of replication miss its loss.
-            boolean evaluates = ApplicationScenarios.isOfTypedService(world.scenario());
             service.pending(
                     Obligation.OUTCOME,
                     List.of(node, world.outcomes().owesSince(node), service.disturbances(node)),
-                    isExact || evaluates ? null : "a commit may have been slow",
+                    null,
                     isExact ? 0 : TimeBound.ANSWER.nanos(world.scenario()),
                     Sentence.node(node),
                     " has applied its whole log, but owes the outcome of ",
