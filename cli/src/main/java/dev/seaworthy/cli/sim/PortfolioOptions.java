@@ -23,7 +23,8 @@ public final class PortfolioOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "The kind of scenarios: calm, everything, swarm, triggered, degraded, canary, slow,"
+            description = "The kind of scenarios: calm, everything, swarm, triggered, degraded, canary, overlap,"
+                    + " slow,"
                     + " durable, groups, corpus, or default, a mixture.")
     private String profile;
 

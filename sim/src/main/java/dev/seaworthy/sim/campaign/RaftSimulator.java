@@ -16,11 +16,13 @@ import dev.seaworthy.sim.scenario.ServiceScenarios;
 public final class RaftSimulator implements Simulator {
     /**
      * Of so many consecutive seeds of the default mixture, three have hosts, every fifth is a canary run, and three
-     * more run a typed service, one of them on hosts.
+     * more run a typed service, one of them on hosts. Overlaps replace four of seven canary runs, on hosts, and as many
+     * degraded runs, on members.
      */
     private static final int PERIOD = 20;
 
     private static final Portfolio CANARIES = new Portfolio(0, Profile.CANARY, Hazards.ALL);
+    private static final Portfolio OVERLAPS = new Portfolio(0, Profile.OVERLAP, Hazards.ALL);
 
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
@@ -28,14 +30,21 @@ public final class RaftSimulator implements Simulator {
                 && portfolio.profile() == null
                 && portfolio.recipe() == null
                 && portfolio.hazards().areAll();
+        boolean prefersOverlap = mixed && Math.floorMod(seed, 7) < 4;
         return switch (mixed ? Math.floorMod(seed, PERIOD) : -1) {
             case 9, 13, 19 ->
                 GroupScenarioGenerator.generate(
                         seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.IN_MIXTURE);
             case 8, 14 -> ServiceScenarios.ofMembers(seed);
             case 18 -> ServiceScenarios.ofHosts(seed);
-            case 0, 5, 10, 15 -> ScenarioGenerator.generate(seed, CANARIES);
-            default -> ScenarioGenerator.generate(seed, portfolio);
+            case 0, 5, 10, 15 ->
+                prefersOverlap
+                        ? GroupScenarioGenerator.generate(
+                                seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.OVERLAPS_IN_MIXTURE)
+                        : ScenarioGenerator.generate(seed, CANARIES);
+            default ->
+                ScenarioGenerator.generate(
+                        seed, prefersOverlap && ScenarioGenerator.isDegraded(seed) ? OVERLAPS : portfolio);
         };
     }
 

@@ -23,6 +23,8 @@ import java.util.List;
  */
 final class GroupServiceOracle implements ReplicaSet {
 
+    private static final String EXHAUSTED = "a queue or a budget is exhausted";
+
     final ServiceModel model;
     final FailoverOracle failover;
 
@@ -136,10 +138,11 @@ final class GroupServiceOracle implements ReplicaSet {
                 && failed.message().contains("runs version")
                 && (arrivedNanos < negotiatedNanos && !model.allServe(arrivedNanos - world.timeoutNanos())
                         || cluster.upgrades() && arrivedNanos < group.history.upgradedNanos + world.timeoutNanos());
-        String excuse =
-                awaitsVersions ? "a broken member may run a release without the feature" : excuse(node, arrivedNanos);
-        if (excuse == null && isProposal && group.history.isOverloaded(arrivedNanos)) {
-            excuse = "a queue or a budget is exhausted";
+        String excuse = isFlooded(node) || isProposal && group.history.isOverloaded(arrivedNanos)
+                ? EXHAUSTED
+                : model.excuseOfCall(node, arrivedNanos);
+        if (awaitsVersions) {
+            excuse = "a broken member may run a release without the feature";
         }
         if (world.judges(Check.CALL_SUCCEEDS, excuse, "a group")
                 && !redirected
@@ -157,10 +160,12 @@ final class GroupServiceOracle implements ReplicaSet {
 
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     String excuse(int node, long arrivedNanos) {
-        String excuse = model.excuse(node, arrivedNanos);
-        return excuse == null && (group.flooders > 0 || cluster.port(node).isOutOfBudget())
-                ? "a queue or a budget is exhausted"
-                : excuse;
+        return isFlooded(node) ? EXHAUSTED : model.excuse(node, arrivedNanos);
+    }
+
+    private boolean isFlooded(int node) {
+        return group.flooders > 0
+                || cluster.port(node) != null && cluster.port(node).isOutOfBudget();
     }
 
     @Override

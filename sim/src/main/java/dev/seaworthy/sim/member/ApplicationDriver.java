@@ -205,7 +205,11 @@ final class ApplicationDriver {
     private boolean hasHeard(SimNode leader, SimNode member) {
         return member.isUp()
                 && world.scenario().network().hasNoNoise()
-                && world.disturbances().count(leader.id) + world.disturbances().count(member.id) == 0;
+                && world.scenario().progressUnitNanos() == world.timeoutNanos()
+                && Math.min(
+                                world.disturbances().healthyNanos(leader.id),
+                                world.disturbances().healthyNanos(member.id))
+                        > world.timeoutNanos();
     }
 
     private void upgradeNow(SimNode node) {

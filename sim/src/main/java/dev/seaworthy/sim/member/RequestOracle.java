@@ -55,7 +55,7 @@ final class RequestOracle {
     }
 
     private String excuse(ClientReply reply) {
-        String ofCluster = cluster.service.excuse(node.id, arrivedNanos);
+        String ofCluster = cluster.service.excuseOfCall(node.id, arrivedNanos);
         ServerSpec server = world.scenario().server();
         if (ofCluster != null) {
             return ofCluster;

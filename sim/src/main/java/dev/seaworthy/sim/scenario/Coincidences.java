@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Draws faults and requests that meet an operation between its steps, and losses of one kind of files. */
@@ -8,7 +10,29 @@ final class Coincidences {
     private static final int AIMED_PERCENT = 50;
     private static final int FORBIDDEN_PERCENT = 30;
 
+    private static final int IN_FLIGHT_PERCENT = 25;
+
     private Coincidences() {}
+
+    /** Lets some partitions and power failures take the frames in flight, such as those that have triggered them. */
+    static void loseFramesInFlight(long seed, List<Fault> faults) {
+        Dice dice = new Dice(new KeyedRandom(seed), Dice.Part.FRAMES_IN_FLIGHT);
+        for (Fault it : dice.chance(IN_FLIGHT_PERCENT) ? List.copyOf(faults) : List.<Fault>of()) {
+            if (EnumSet.of(FaultKind.PARTITION, FaultKind.CRASH, FaultKind.REBOOT)
+                            .contains(it.kind())
+                    && dice.chance(70)) {
+                faults.add(new Fault(
+                        faults.size() + 1,
+                        FaultKind.RESET,
+                        null,
+                        it.node(),
+                        it.atNanos(),
+                        it.trigger(),
+                        1,
+                        it.group()));
+            }
+        }
+    }
 
     static void addLostFiles(Dice dice, FaultPlan plan) {
         if (dice.chance(LOST_FILES_PERCENT)) {

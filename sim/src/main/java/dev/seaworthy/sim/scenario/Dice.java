@@ -54,7 +54,9 @@ final class Dice {
         COINCIDENCES(57),
         SLOW_LEADER(58),
         DISASTER(59),
-        TYPED_SERVICE(60);
+        TYPED_SERVICE(60),
+        OVERLAPS(61),
+        FRAMES_IN_FLIGHT(62);
 
         private final int code;
 

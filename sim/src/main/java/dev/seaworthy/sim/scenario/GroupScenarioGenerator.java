@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Draws a scenario in the style of swarm testing: each seed enables its own subset of the kinds of steps. Steps come in
@@ -22,6 +23,9 @@ public final class GroupScenarioGenerator {
 
     /** The profile of a scenario among those of members, with which its faults are counted. */
     public static final String IN_MIXTURE = "hosts";
+
+    /** The same for one whose episodes are {@link Overlaps}. */
+    public static final String OVERLAPS_IN_MIXTURE = "hosts: overlap";
 
     /** A fault or a step. Its kind is a {@link FaultKind}, the shape of a partition, or a {@link Kind}. */
     private record Planned(long atNanos, Enum<?> kind, int host, long groupId, long forNanos, long choice) {}
@@ -125,23 +129,25 @@ public final class GroupScenarioGenerator {
         }
         long nowNanos = 3 * timeoutNanos;
         addCalls(nowNanos, timeoutNanos, 1 + draws.below(4));
-        for (int episodes = 1 + draws.below(3); episodes > 0; episodes--) {
+        boolean overlaps = profile.equals(OVERLAPS_IN_MIXTURE);
+        nowNanos = overlaps ? overlap(nowNanos) : nowNanos;
+        for (int episodes = overlaps ? 0 : 1 + draws.below(3); episodes > 0; episodes--) {
             boolean pauses = draws.percent(45);
             nowNanos += pauses ? (PAUSE_TIMEOUTS + 1) * timeoutNanos : 0;
             nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
         }
         accompany();
-        boolean durable = draws.percent(profile.equals(IN_MIXTURE) ? 15 : 2);
+        boolean durable = draws.percent(profile.startsWith(IN_MIXTURE) ? 15 : 2);
         DrawSequence last = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 3, 0);
         if (fragileHost != 0 && last.percent(durable ? 80 : 15)) {
             add(last.between(0, end()), FaultKind.LOSE_FILES, 1);
         }
-        if (last.percent(durable ? 50 : DEGRADED_PERCENT)) {
+        if (last.percent(durable ? 50 : DEGRADED_PERCENT) && !overlaps) {
             degrade(end(), durable);
         } else if (last.percent(RESTART_PERCENT)) {
             restartAll(last.percent(50) ? end() : last.between(0, end()));
         }
-        boolean runsStore = profile.equals(IN_MIXTURE) || profile.equals(Profile.GROUPS.word());
+        boolean runsStore = profile.startsWith(IN_MIXTURE) || profile.equals(Profile.GROUPS.word());
         // With three hosts, a recovery never has to choose between survivors.
         if (last.percent(hosts > 3 && profile.equals(IN_MIXTURE) ? 4 * DISASTER_PERCENT : DISASTER_PERCENT)
                 && runsStore) {
@@ -206,6 +212,7 @@ public final class GroupScenarioGenerator {
                     trigger,
                     details.logUniform(timeoutNanos / 200, timeoutNanos)));
         }
+        Coincidences.loseFramesInFlight(seed, faults);
         SilentFaults silent = new SilentFaults(seed, timeoutNanos);
         faults.addAll(silent.draw(faults.size() + 1, founders, fragileHost, end()));
         return new Scenario(
@@ -319,6 +326,32 @@ public final class GroupScenarioGenerator {
         addCalls(fromNanos, forNanos - 2 * timeoutNanos, 12);
         Planned creation = add(fromNanos + forNanos / 2, Kind.CREATE, groups + anyGroup());
         add(fromNanos + forNanos * 3 / 4, Kind.CALLS, creation.groupId());
+    }
+
+    /** Returns when the last episode has ended. */
+    private long overlap(long fromNanos) {
+        List<Enum<?>> faults = Stream.<Enum<?>>concat(
+                        HostHazards.KINDS.stream(), HostHazards.ACCOMPANYING_FAULTS.stream())
+                .filter(it -> !(it instanceof Kind) || it == Kind.TRIGGERED_CRASH || it == Kind.THROWING_MACHINE)
+                .toList();
+        for (var episode : new Overlaps(seed, hosts, timeoutNanos).draw(faults, HostHazards.REQUESTS, fromNanos)) {
+            Overlaps.Event<Kind> request = episode.request();
+            Planned asked = add(
+                    request.atNanos(),
+                    request.kind(),
+                    request.kind() == Kind.CREATE ? groups + anyGroup() : anyGroup(),
+                    request.node());
+            for (var it : episode.faults()) {
+                // Only one host may lose data, and only if the settings allow for that kind of loss.
+                boolean losesData = LOSES_DATA.contains(it.kind());
+                Enum<?> kind = losesData && !kinds.contains(it.kind()) ? FaultKind.CRASH : it.kind();
+                int host = losesData && fragileHost != 0 ? fragileHost : it.node();
+                steps.add(new Planned(
+                        it.atNanos(), kind, host, asked.groupId(), it.forNanos(), draws.between(0, 1L << 60)));
+            }
+            add(asked.atNanos() + draws.between(0, timeoutNanos), Kind.CALLS, asked.groupId());
+        }
+        return end();
     }
 
     private void restartAll(long fromNanos) {

@@ -53,6 +53,21 @@ final class HostHazards {
             FaultKind.SNAPSHOT_ERROR,
             FaultKind.FILE_SHORTAGE);
 
+    /** The steps that an operator asks for. */
+    static final List<Kind> REQUESTS = List.of(
+            Kind.CREATE,
+            Kind.MOVE,
+            Kind.DELETE,
+            Kind.TRANSFER,
+            Kind.SNAPSHOT,
+            Kind.ADD_HOST,
+            Kind.REMOVE_HOST,
+            Kind.CHANGE_MEMBERS,
+            Kind.CREATE,
+            Kind.MOVE,
+            Kind.TRIGGERED_MOVE,
+            Kind.DRAIN);
+
     static final List<TriggerEvent> TRIGGERS = List.of(
             TriggerEvent.VOTE_SENT,
             TriggerEvent.BECAME_LEADER,

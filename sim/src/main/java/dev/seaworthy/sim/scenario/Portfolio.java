@@ -6,8 +6,8 @@ import java.util.Locale;
 
 /**
  * The distribution from which a seed draws its scenario. The same seed and portfolio always give the same scenario;
- * with another portfolio, the seed gives another one. The {@code seaworthy} command replaces ten of twenty seeds of
- * {@link #DEFAULT} by canary runs, runs with hosts, and runs of a typed service.
+ * with another portfolio, the seed gives another one. The {@code seaworthy} command replaces more than half of the
+ * seeds of {@link #DEFAULT} by canary runs, overlaps, runs with hosts, and runs of a typed service.
  *
  * @param nodes how many machines there are, from 1 to 9; 0 lets each seed decide
  * @param profile the profile of all seeds; null for the mixture

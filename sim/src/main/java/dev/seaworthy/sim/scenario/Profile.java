@@ -23,7 +23,9 @@ public enum Profile {
     /** A short storm, after which a minority stays broken for the rest of the run. */
     DEGRADED,
     /** Production's limits and all kinds of requests, while one or two members stay broken. */
-    CANARY;
+    CANARY,
+    /** Each pair of faults together with each request of an operator, in turn. */
+    OVERLAP;
 
     /** The name in command-line options. */
     public String word() {

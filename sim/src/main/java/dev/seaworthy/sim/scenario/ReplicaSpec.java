@@ -18,6 +18,8 @@ import dev.seaworthy.sim.kernel.RecordDraft;
  *     null if {@code snapshotEntries} alone decides
  * @param internalLimits null for the defaults
  * @param digestNanos the interval at which replicas compare digests; null if they do not
+ * @param otherDigestNode the node whose code computes the digest of its state in another way, as during an upgrade;
+ *     null for none
  */
 public record ReplicaSpec(
         int snapshotEntries,
@@ -27,7 +29,8 @@ public record ReplicaSpec(
         Long loadedBytesMax,
         Long snapshotLogBytesMax,
         InternalLimits internalLimits,
-        Long digestNanos) {
+        Long digestNanos,
+        Integer otherDigestNode) {
     /** The value of {@code leaseDriftPpm} for no leases. */
     public static final int NO_LEASES = -1;
 
@@ -70,6 +73,29 @@ public record ReplicaSpec(
                 loadedBytesMax,
                 snapshotLogBytesMax,
                 internalLimits,
+                null,
+                null);
+    }
+
+    /** A setup in which all replicas compute their digests alike. */
+    public ReplicaSpec(
+            int snapshotEntries,
+            long logCacheBytesMax,
+            int leaseDriftPpm,
+            Integer slowTurnsPpm,
+            Long loadedBytesMax,
+            Long snapshotLogBytesMax,
+            InternalLimits internalLimits,
+            Long digestNanos) {
+        this(
+                snapshotEntries,
+                logCacheBytesMax,
+                leaseDriftPpm,
+                slowTurnsPpm,
+                loadedBytesMax,
+                snapshotLogBytesMax,
+                internalLimits,
+                digestNanos,
                 null);
     }
 

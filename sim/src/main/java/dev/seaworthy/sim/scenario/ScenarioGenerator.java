@@ -28,9 +28,9 @@ import java.util.Locale;
  * <p>More than half of the seeds take their profile from a random {@link Recipe} instead, which adds four to twelve
  * templates. Rare bugs need several faults at once, and such a run has many.
  *
- * <p>A {@link Portfolio} may select a single profile, among them <b>canary</b>, <b>calm</b> and <b>corpus</b>, which
- * are not in the mixture, and may exclude hazards. Excluding a hazard leaves the other settings of a scenario
- * unchanged.
+ * <p>A {@link Portfolio} may select a single profile, among them <b>canary</b>, <b>overlap</b>, <b>calm</b> and
+ * <b>corpus</b>, which are not in the mixture, and may exclude hazards. Excluding a hazard leaves the other settings of
+ * a scenario unchanged.
  *
  * <p>All times are proportional to the election timeout, so that the number of events in a run hardly depends on it. In
  * the slow profile, the times of faults and clients are proportional to the latency instead.
@@ -141,7 +141,12 @@ public final class ScenarioGenerator {
                 : generator.withServer(drawn);
     }
 
-    /** The same before a server is drawn, for a state machine other than the store. Deterministic. */
+    /** Whether the mixture of profiles makes this seed a degraded run. */
+    public static boolean isDegraded(long seed) {
+        return new ScenarioGenerator(seed, Portfolio.DEFAULT).profile == Profile.DEGRADED;
+    }
+
+    /** The scenario of a seed before a server is drawn, for a state machine other than the store. Deterministic. */
     public static Scenario generateWithoutServer(long seed, Portfolio portfolio) {
         if (portfolio.profile() == Profile.GROUPS) {
             return generate(seed, portfolio);
@@ -235,9 +240,7 @@ public final class ScenarioGenerator {
             latencies = latencies.slowerThan(limits, randomFor(Dice.Part.LATENCY));
             timeouts = latencies.stretch(limits);
         }
-        long healNanos = randomFor(Dice.Part.DURATION).between(profile == Profile.DEGRADED ? 26 : 14, 30)
-                * (hasSlowLeader() ? 2L : 1L)
-                * timeouts.electionTimeoutMaxNanos();
+        long healNanos = timeoutsBeforeHeal() * timeouts.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, timeouts, healNanos, hazards);
         addFaults(plan);
         boolean restartsAll =
@@ -252,6 +255,9 @@ public final class ScenarioGenerator {
             new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
             silent.draw(0, plan.voters(), plan.voters(), healNanos)
                     .forEach(it -> plan.at(it.atNanos(), it.kind(), null, it.node(), it.forNanos()));
+        }
+        if (profile != Profile.DEGRADED && plan.allows(FaultKind.RESET)) {
+            Coincidences.loseFramesInFlight(seed, plan.faults());
         }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
@@ -275,6 +281,13 @@ public final class ScenarioGenerator {
                 null,
                 /* transferAtRest= */ true,
                 null);
+    }
+
+    private long timeoutsBeforeHeal() {
+        return profile == Profile.OVERLAP
+                ? 2L + Overlaps.EPISODES * Overlaps.EPISODE_TIMEOUTS
+                : randomFor(Dice.Part.DURATION).between(profile == Profile.DEGRADED ? 26L : 14L, 30L)
+                        * (hasSlowLeader() ? 2 : 1);
     }
 
     /** A variation of a corpus scenario, with a few additional faults at random times. */
@@ -430,6 +443,7 @@ public final class ScenarioGenerator {
                     actions.add(1);
                 }
             }
+            case OVERLAP -> Overlaps.addTo(plan, seed);
             case CALM, CORPUS, DURABLE, GROUPS, CANARY ->
                 throw new IllegalStateException(profile + " has no faults of its own");
         }

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.scenario;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,21 +11,27 @@ import java.util.List;
 final class SilentFaults {
     private static final int COMPARING_PERCENT = 40;
     private static final int DIVERGING_PERCENT = 35;
+    private static final int OTHER_DIGEST_PERCENT = 10;
     private static final int ROLLBACK_PERCENT = 20;
     private static final long SHORTEST_NANOS = 100_000;
 
     private final DrawSequence draws;
     private final long timeoutNanos;
     private final Long digestNanos;
+    private final Integer otherDigestNode;
 
     SilentFaults(long seed, long timeoutNanos) {
         this.timeoutNanos = timeoutNanos;
         draws = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 100, 1);
         digestNanos = draws.percent(COMPARING_PERCENT) ? draws.between(timeoutNanos / 3, timeoutNanos) : null;
+        DrawSequence ofCode = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 100, 2);
+        otherDigestNode = digestNanos != null && ofCode.percent(OTHER_DIGEST_PERCENT) ? 1 + ofCode.below(2) : null;
     }
 
     ReplicaSpec configure(ReplicaSpec replica) {
-        return replica.withDigestNanos(digestNanos);
+        return new RecordDraft<>(replica.withDigestNanos(digestNanos))
+                .set("otherDigestNode", otherDigestNode)
+                .build();
     }
 
     /** @param fragileNode the only node that may lose data; 0 for none */

@@ -79,7 +79,8 @@ public final class DivergenceOracle {
                 && source.kind == null
                 && world.scenario().replica().digestNanos() != null
                 && model.replicas.runsNewestRelease(node)) {
-            source.kind = fault.id() % 3 == 0 ? Divergence.Kind.RESULTS : Divergence.Kind.STATE;
+            boolean comparesAllStates = world.scenario().replica().otherDigestNode() == null;
+            source.kind = fault.id() % 3 == 0 || !comparesAllStates ? Divergence.Kind.RESULTS : Divergence.Kind.STATE;
         }
     }
 
@@ -195,14 +196,18 @@ public final class DivergenceOracle {
         @Override
         public StateDigest state() {
             StateDigest state = real.state();
-            return state != null && index > 0 && kind == Divergence.Kind.STATE
+            return state != null && (index > 0 && kind == Divergence.Kind.STATE || hasOtherVersion())
                     ? new StateDigest(state.high(), state.low() + node)
                     : state;
         }
 
         @Override
         public long version() {
-            return real.version();
+            return real.version() + (real.version() != 0 && hasOtherVersion() ? 1 : 0);
+        }
+
+        private boolean hasOtherVersion() {
+            return Objects.equals(world.scenario().replica().otherDigestNode(), node);
         }
 
         @Override

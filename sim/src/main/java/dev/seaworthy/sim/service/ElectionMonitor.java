@@ -114,7 +114,7 @@ final class ElectionMonitor {
     }
 
     /** A member uses the newest configuration in its log, whether or not that is committed. */
-    private boolean canElect() {
+    boolean canElect() {
         Configuration committed = replicas.oracles().committedConfiguration();
         return service.hasHealthyQuorum(committed)
                 && healthy.stream()

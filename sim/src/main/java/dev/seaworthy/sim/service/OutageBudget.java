@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.service;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
@@ -8,16 +9,24 @@ import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/** Limits the outages that one group causes itself, while no fault begins or ends and the operator does nothing. */
+/**
+ * Limits the number and the total time of the outages that one group causes itself, while no fault begins or ends and
+ * the operator does nothing.
+ */
 final class OutageBudget {
     /**
      * Enough for a faulty leader, a successor that turns out to be faulty too, and two transfers for priority or
      * balance.
      */
     private static final int OUTAGES_MAX = 4;
+
+    /** A broken member may be tried as the leader after this many units, and then at doubling intervals. */
+    private static final int BACKOFF_UNITS = 16;
 
     /** A leader can know that a member with one of these would not take over. */
     private static final Set<FaultKind> EVIDENT =
@@ -26,7 +35,11 @@ final class OutageBudget {
     private final World world;
     private final ServiceModel service;
     private final List<String> outages = new ArrayList<>();
+    /** By leader and successor, when the last transfer for a priority has ended. */
+    private final Map<List<Object>, Long> preferredNanos = new LinkedHashMap<>();
+
     private long renewedNanos;
+    private long settlingNanos;
     private long disturbances;
 
     OutageBudget(World world, ServiceModel service) {
@@ -35,13 +48,14 @@ final class OutageBudget {
     }
 
     void renew() {
-        outages.clear();
+        forgetOutages();
         renewedNanos = world.now();
         disturbances = world.disturbances().count();
     }
 
     void forgetOutages() {
         outages.clear();
+        settlingNanos = 0;
     }
 
     private long undisturbedNanos() {
@@ -53,12 +67,51 @@ final class OutageBudget {
 
     /** The group has interrupted a member that had to serve. */
     void charge(String outage) {
-        if (undisturbedNanos() > 0 && outages.add(outage) && outages.size() > OUTAGES_MAX) {
+        if (undisturbedNanos() > 0 && outages.add(outage) && outages.size() > OUTAGES_MAX + 2 * retries()) {
             report(
                     Obligation.AVAILABILITY,
                     "OUTAGE_BUDGET",
                     "without a new fault, the service was interrupted by ",
                     String.join(", ", outages));
+        }
+    }
+
+    /** How often a backoff may have ended. Each time costs a transfer, and the replacement of the new leader. */
+    private int retries() {
+        long backoffs = undisturbedNanos() / (BACKOFF_UNITS * world.scenario().progressUnitNanos());
+        return Math.max(0, Long.SIZE - 2 - Long.numberOfLeadingZeros(backoffs + 1));
+    }
+
+    /** A healthy majority has not served for this long since the last check. */
+    void onSettling(long nanos) {
+        long allowedNanos = (1 + retries())
+                * (TimeBound.ELECTION.nanos(world.scenario()) + TimeBound.DETECTION.nanos(world.scenario()));
+        settlingNanos += nanos;
+        if (settlingNanos > allowedNanos) {
+            report(
+                    Obligation.AVAILABILITY,
+                    "OUTAGE_BUDGET",
+                    "without a new fault, a healthy majority has not served for ",
+                    settlingNanos / 1_000_000,
+                    " ms in total");
+        }
+    }
+
+    /** The faults of an unstable preferred member renew the budget, but not its right to lead. */
+    void onTransferForPriority(int leader, Member target) {
+        Long lastNanos = preferredNanos.put(List.of(leader, target), world.now());
+        if (lastNanos != null
+                && world.now() - lastNanos
+                        < Math.min(
+                                (BACKOFF_UNITS - 2) * world.timeoutNanos(),
+                                world.disturbances().healthyNanos(leader) - world.timeoutNanos())) {
+            report(
+                    Obligation.AVAILABILITY,
+                    "OUTAGE_BUDGET",
+                    Sentence.node(leader),
+                    " hands over to ",
+                    Sentence.node((int) target.nodeId()),
+                    " for its priority again, without a backoff");
         }
     }
 

@@ -96,7 +96,10 @@ final class ProgressMonitor {
                     Obligation.OUTCOME,
                     List.of(node, world.outcomes().owesSince(node), service.disturbances(node)),
                     null,
-                    isExact ? 0 : TimeBound.ANSWER.nanos(world.scenario()),
+                    // A replica notices a timeout at its next heartbeat.
+                    isExact
+                            ? 3 * world.scenario().limits().heartbeatNanos() / 2
+                            : TimeBound.ANSWER.nanos(world.scenario()),
                     Sentence.node(node),
                     " has applied its whole log, but owes the outcome of ",
                     world.outcomes().oldestPendingRequest(node));

@@ -72,6 +72,9 @@ public final class ServiceModel {
     /** By node, how many faults and actions have closed its window. */
     private final long[] disturbances;
 
+    /** By node, when the last of them has. */
+    private final long[] disturbedNanos;
+
     /** By node, since when it has been healthy and has followed the leader closely. */
     private final long[] followsSinceNanos;
 
@@ -110,6 +113,7 @@ public final class ServiceModel {
         Arrays.fill(followsSinceNanos, NEVER);
         closedNanos = new long[followsSinceNanos.length];
         disturbances = new long[followsSinceNanos.length];
+        disturbedNanos = new long[followsSinceNanos.length];
         lostNanos = new long[followsSinceNanos.length];
         world.disturbances().onBegin(this::disturb);
     }
@@ -212,6 +216,14 @@ public final class ServiceModel {
         return leader() != 0 && !isHealthy(leader()) ? "the leader has a fault" : "the majority is settling";
     }
 
+    /** The same for the call itself, which need not wait until what follows from an election is over. */
+    public String excuseOfCall(int node, long arrivedNanos) {
+        long calmNanos = arrivedNanos - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
+        return servingSinceNanos(node) <= arrivedNanos && calmNanos >= TimeBound.CALL.nanos(world.scenario()) / 2
+                ? null
+                : excuse(node, arrivedNanos);
+    }
+
     /** Whether all members have had to serve since this time. */
     public boolean allServe(long nanos) {
         return replicas.oracles().committedConfiguration().members().stream()
@@ -222,6 +234,7 @@ public final class ServiceModel {
     public void disturb(int node) {
         int affected = node == leader() ? Disturbances.ALL : node;
         disturbances[affected]++;
+        disturbedNanos[affected] = world.now();
         budget.renew();
         elections.onDisturbed(node);
         close(affected);
@@ -302,6 +315,24 @@ public final class ServiceModel {
 
     /** Opens windows, and judges the obligations that members and hosts share. Called twice per progress unit. */
     public void check() {
+        openWindows();
+        int leader = leader();
+        if (isStrict && sinceNanos == NEVER && (leader == 0 || isHealthy(leader)) && elections.canElect()) {
+            budget.onSettling(world.scenario().progressUnitNanos() / 2);
+        }
+        dueIndex = lastIndex;
+        lastIndex = leader == 0 ? lastIndex : monitor.lastIndex(leader);
+        obligations.beginRound();
+        elections.check();
+        progress.check();
+    }
+
+    /** A new leader should serve long before the next check. */
+    void onElected() {
+        world.checkAfter(world.scenario().progressUnitNanos() / 10, this::openWindows);
+    }
+
+    private void openWindows() {
         int leader = leader();
         boolean isLed = leader != 0 && isSteady(leader);
         if (isLed && leadsInSpiteOfDelays(leader)) {
@@ -315,11 +346,6 @@ public final class ServiceModel {
             followsSinceNanos[node] = isOpen ? Math.min(followsSinceNanos[node], world.now()) : NEVER;
         }
         updateMajority();
-        dueIndex = lastIndex;
-        lastIndex = leader == 0 ? lastIndex : monitor.lastIndex(leader);
-        obligations.beginRound();
-        elections.check();
-        progress.check();
     }
 
     boolean follows(int node) {

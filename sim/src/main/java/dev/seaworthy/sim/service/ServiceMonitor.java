@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
+import java.util.BitSet;
 import java.util.List;
 
 /** Derives from the effects of a group's replicas how far each has come, and which outages they cause. */
@@ -25,6 +26,7 @@ public final class ServiceMonitor {
     private final long[] appliedIndexes;
     private final long[] chunks;
     private final int[] leaders;
+    private final BitSet transfersForPriority = new BitSet();
 
     private long chunkNanos = Long.MIN_VALUE;
     private long electedNanos;
@@ -64,6 +66,10 @@ public final class ServiceMonitor {
         } else if (effect instanceof Effect.EndTransfer end) {
             onTransfer(node);
             transferring &= node != service.leader();
+            if (transfersForPriority.get(node)) {
+                transfersForPriority.clear(node);
+                service.budget.onTransferForPriority(node, end.target());
+            }
             if (end.reason() == Reason.TRANSFER_TIMED_OUT && service.isStrict()) {
                 service.budget.onFutileTransfer(node, (int) end.target().nodeId());
             }
@@ -74,6 +80,8 @@ public final class ServiceMonitor {
         if (change.role() == RoleName.LEADER) {
             electedNanos = world.now();
             transferring = false;
+            transfersForPriority.clear(node);
+            service.onElected();
         } else if (change.reason() == Reason.DISK_STALLED && node == service.leader()) {
             service.budget.onSteppedDownForItsDisk(node, electedNanos);
         }
@@ -102,6 +110,9 @@ public final class ServiceMonitor {
     }
 
     void onProbe(int node, Enum<?> probe) {
+        if (probe == ReplicaProbe.TRANSFER_FOR_PRIORITY) {
+            transfersForPriority.set(node);
+        }
         hasHandedOver |= BEGIN_BACKOFF.contains(probe);
         if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
             service.budget.onSlowLeaderReplaced(node, leaders[node], electedNanos);

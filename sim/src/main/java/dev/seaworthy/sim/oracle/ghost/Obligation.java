@@ -14,7 +14,7 @@ public enum Obligation {
     /** The healthy members have an entry, until their leader applies it. */
     COMMIT(TimeBound.DETECTION, Check.REPLICATION_PROGRESSES, "Progress", "LEADER_STUCK"),
     /** A member has applied its whole log, until it answers its oldest request. */
-    OUTCOME(TimeBound.RETRIES, Check.OUTCOME_IS_REPORTED, "Progress", "OUTCOME_OWED"),
+    OUTCOME(TimeBound.CALL, Check.OUTCOME_IS_REPORTED, "Progress", "OUTCOME_OWED"),
     /** A member has entries that it need not keep, until it deletes them. */
     COMPACTION(TimeBound.BACKGROUND, Check.DISK_IS_BOUNDED, "Disk", "GROWS_WITHOUT_BOUND"),
     /** The turn of a waiter has come, until it is answered. */

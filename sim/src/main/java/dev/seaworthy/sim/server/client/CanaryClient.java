@@ -1,11 +1,14 @@
 package dev.seaworthy.sim.server.client;
 
+import dev.seaworthy.kv.Put;
 import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.SimServer;
 import java.util.Iterator;
@@ -18,6 +21,8 @@ import java.util.stream.IntStream;
  */
 final class CanaryClient {
     private static final long NO_NODE = 99;
+    /** Enough to queue behind a small window for forwarding. */
+    private static final int BURST_WRITES = 40;
 
     private CanaryClient() {}
 
@@ -29,10 +34,14 @@ final class CanaryClient {
                 .toList();
         if (!serving.isEmpty()) {
             operation.begin(() -> "make each kind of request");
-            callInTurn(
-                    new OperatorSession(operation, channel),
-                    operation.draws.oneOf(serving),
-                    requests(operation).iterator());
+            OperatorSession session = new OperatorSession(operation, channel);
+            int node = operation.draws.oneOf(serving);
+            callInTurn(session, node, requests(operation).iterator());
+            boolean hasSmallWindow = world.spec().limits().forwarding().windowBytes() < ServerSpec.AMPLE;
+            for (int left = hasSmallWindow ? BURST_WRITES : 0; left > 0; left--) {
+                Put put = new Put(KeyWorkload.keys(operation).key(), operation.uniqueValue(), false, 0, false);
+                session.call(node, new KvRequest.Write(put), outcome -> {});
+            }
         }
     }
 

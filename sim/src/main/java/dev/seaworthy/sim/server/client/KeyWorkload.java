@@ -5,7 +5,9 @@ import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
+import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.sim.client.CommandFormatter;
@@ -44,8 +46,12 @@ final class KeyWorkload {
         }
         KvOperation write =
                 kind < 5 ? requests.largeTransaction() : kind < 25 ? requests.transaction() : requests.change();
-        operation.begin(() -> CommandFormatter.of((KvCommand) write));
-        write(operation, library, write, outcome -> {
+        boolean isFull =
+                operation.store().footprint() > operation.world.spec().limits().storeBytesMax();
+        // The quota must find a put at any depth.
+        KvOperation sent = isFull && write instanceof Put && kind % 3 == 0 ? nested(nested(write)) : write;
+        operation.begin(() -> CommandFormatter.of((KvCommand) sent));
+        write(operation, library, sent, outcome -> {
             if (outcome.cause() != null || !operation.draws.percent(15)) {
                 operation.end(outcome);
             } else {
@@ -53,6 +59,10 @@ final class KeyWorkload {
                         operation, KvRequest.Read.of(Range.of(KeyRange.all()), true), read -> operation.end(outcome));
             }
         });
+    }
+
+    private static KvOperation nested(KvOperation inner) {
+        return new Transaction(List.of(), List.of(inner), List.of());
     }
 
     /** Makes a write that must be executed at most once, and not at all if the library says that it was not. */

@@ -35,6 +35,8 @@ final class AvailabilityOracle {
 
     /** The size of the chunks of a forwarded result from which on a simulated one needs few. */
     private static final int CHUNK_BYTES_MIN = 4_096;
+    /** With so many commits per progress unit, a burst passes even a forwarding window of one call in time. */
+    private static final int FAST_ROUNDS_MIN = 200;
 
     private static final Set<Cause> TRANSIENT = EnumSet.of(
             Cause.NO_LEADER,
@@ -88,8 +90,7 @@ final class AvailabilityOracle {
     }
 
     private String excuse(CallRecord<?> call) {
-        ServerLimits.Forwarding forwarding = cluster.spec().limits().forwarding();
-        String ofCluster = call.excuse();
+        String ofCluster = call.excuseOfItsOwn();
 
         if (ofCluster != null) {
             return ofCluster;
@@ -100,9 +101,7 @@ final class AvailabilityOracle {
         } else if (call.cancelled
                 && (call.waitsForOthers() || call.cancelledNanos - call.arrivedNanos <= boundNanos(call))) {
             return "the client has cancelled it";
-        } else if (!call.atLeader
-                && !call.onlyReads()
-                && (forwarding.windowBytes() < ServerSpec.AMPLE || forwarding.chunkBytes() < CHUNK_BYTES_MIN)) {
+        } else if (isForwarded(call) && isForwardingSlow(call)) {
             return "the limits of forwarding are tiny";
         } else if (call.metLimit
                 || !(call.request() instanceof KvRequest.Read) && cluster.logFullNanos() >= call.arrivedNanos) {
@@ -115,7 +114,54 @@ final class AvailabilityOracle {
     }
 
     private long boundNanos(CallRecord<?> call) {
-        return cluster.service().callNanos() + capabilityWaitNanos(call) + MEANS_MAX * ownWorkNanos(call.request());
+        return cluster.service().callNanos()
+                + capabilityWaitNanos(call)
+                + chunksNanos(call)
+                + MEANS_MAX * ownWorkNanos(call.request());
+    }
+
+    private static boolean isForwarded(CallRecord<?> call) {
+        return !call.atLeader && !call.onlyReads();
+    }
+
+    private boolean isForwardingSlow(CallRecord<?> call) {
+        ServerLimits.Forwarding limits = cluster.spec().limits().forwarding();
+        boolean isFast = cluster.service().isStrict()
+                && FAST_ROUNDS_MIN * (roundNanos() + commitNoticeNanos())
+                        < cluster.scenario().progressUnitNanos();
+        boolean hasSlowLeader = call.leader == 0
+                || cluster.service().leaderDelayNanos() > 0
+                || !cluster.service().isHealthy((int) call.leader);
+        return hasTinyForwarding() && (!isFast || hasSlowLeader && limits.windowBytes() < ServerSpec.AMPLE);
+    }
+
+    private boolean hasTinyForwarding() {
+        ServerLimits.Forwarding limits = cluster.spec().limits().forwarding();
+        return limits.windowBytes() < ServerSpec.AMPLE || limits.chunkBytes() < CHUNK_BYTES_MIN;
+    }
+
+    /** A follower fetches a result chunk by chunk, and a slow leader stays if it answers within a heartbeat. */
+    private long chunksNanos(CallRecord<?> call) {
+        if (!isForwarded(call) || cluster.service().leaderDelayNanos() == 0) {
+            return 0;
+        }
+        long resultBytes = log.after(call.committedIndex).stream()
+                .filter(it -> it.reply() != null
+                        && (call.done() == null || call.done().index() == it.index()))
+                .mapToLong(it -> it.reply().footprint())
+                .max()
+                .orElse(0);
+        return resultBytes
+                / cluster.spec().limits().forwarding().chunkBytes()
+                * cluster.scenario().limits().heartbeatNanos();
+    }
+
+    private long roundNanos() {
+        Scenario scenario = cluster.scenario();
+        return scenario.disk().syncMinNanos()
+                + scenario.disk().syncMeanNanos()
+                + 2 * (scenario.network().delayMinNanos() + scenario.network().delayMeanNanos())
+                + cluster.spec().workerMeanNanos();
     }
 
     /** The mean time of what a request needs besides consensus. */
@@ -139,16 +185,13 @@ final class AvailabilityOracle {
 
     /** A wait for a heartbeat or a poll is within every bound, but shows if it is the rule. */
     private void compareLatency(CallRecord<?> call, long tookNanos) {
-        Scenario scenario = cluster.scenario();
-        long roundNanos = scenario.disk().syncMinNanos()
-                + scenario.disk().syncMeanNanos()
-                + 2 * (scenario.network().delayMinNanos() + scenario.network().delayMeanNanos())
-                + cluster.spec().workerMeanNanos();
+        long roundNanos = roundNanos();
         boolean isComparable = cluster.service().isStrict()
                 && call.leader != 0
                 && cluster.service().isHealthy((int) call.leader)
                 && !cluster.spec().hasDurableApplication()
-                && !mayBeFirstUse(call);
+                && !mayBeFirstUse(call)
+                && (!isForwarded(call) || !hasTinyForwarding());
         if (cluster.judges(
                 Check.LATENCY_IS_LOW, isComparable ? null : "limits, noise, a database or the leader may be slow")) {
             int change = tookNanos > MEANS_MAX * roundNanos + (call.atLeader ? 0 : commitNoticeNanos()) ? 1 : -1;
@@ -171,7 +214,10 @@ final class AvailabilityOracle {
 
     private long capabilityWaitNanos(CallRecord<?> call) {
         ServerLimits.Calls limits = cluster.spec().limits().calls();
-        return mayBeFirstUse(call) ? limits.capabilityWaitNanos() + limits.pauseNanos() : 0;
+        // A call that waits for an unheard member can fill a small window.
+        boolean mayQueue =
+                isForwarded(call) && cluster.spec().limits().forwarding().windowBytes() < ServerSpec.AMPLE;
+        return mayBeFirstUse(call) || mayQueue ? limits.capabilityWaitNanos() + limits.pauseNanos() : 0;
     }
 
     /** Before the first use of a feature, the leader waits a while to hear which release each member runs. */

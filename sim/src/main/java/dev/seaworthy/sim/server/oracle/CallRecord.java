@@ -13,6 +13,7 @@ import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.service.ServiceModel;
 
 /**
  * The ghost state of one call at one member. Times are virtual nanoseconds.
@@ -194,7 +195,15 @@ public final class CallRecord<R> {
 
     /** Why its member need not have served it; null if it had to. */
     String excuse() {
-        String excuse = cluster.service().excuse(node, arrivedNanos);
+        return orBacklog(cluster.service().excuse(node, arrivedNanos));
+    }
+
+    /** See {@link ServiceModel#excuseOfCall}. */
+    String excuseOfItsOwn() {
+        return orBacklog(cluster.service().excuseOfCall(node, arrivedNanos));
+    }
+
+    private String orBacklog(String excuse) {
         return excuse == null && isBehindBacklog ? "the load exceeds tiny limits" : excuse;
     }
 

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.retry.ClientEffect;
 import dev.seaworthy.retry.ClientEffect.Send;
+import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.StoreCall;
@@ -13,13 +14,14 @@ import java.util.BitSet;
 import java.util.TreeMap;
 
 /**
- * Judges how one client core keeps its leases and watches, from the replies that it gets and the effects that follow.
- * The rules concern only the client's own decisions, so they hold under all faults. Not thread safe.
+ * Judges how one client core keeps its sessions, leases and watches, from the replies that it gets and the effects that
+ * follow. The rules concern only the client's own decisions, so they hold under all faults. Not thread safe.
  *
  * <ul>
  *   <li>A member that does not answer a renewal holds it up for at most half of the lease's time to live, and then
  *       another member is asked.
  *   <li>A lease or a watch ends with the first reply from another cluster, which may use the same ids and revisions.
+ *   <li>A command acknowledges only the answers that the client has got, or no longer wants.
  * </ul>
  */
 public final class ClientOracle {
@@ -48,6 +50,12 @@ public final class ClientOracle {
     private final ClusterFacts cluster;
     private final TreeMap<Long, Subscription> subscriptions = new TreeMap<>();
 
+    /** By request, the commands that were sent and have neither a reply nor an outcome. */
+    private final TreeMap<Long, MemberCall.Execute> commands = new TreeMap<>();
+
+    /** The newest one that was sent since the core was last idle; null for none. */
+    private MemberCall.Execute lastCommand;
+
     /** The cluster of the last reply of the store. */
     private long lastClusterId;
 
@@ -58,6 +66,7 @@ public final class ClientOracle {
 
     /** The core is about to get a reply. */
     public void onReply(Send attempt, MemberReply reply) {
+        commands.remove(attempt.request());
         if (reply instanceof StoreReply answer) {
             lastClusterId = answer.clusterId();
         }
@@ -88,6 +97,7 @@ public final class ClientOracle {
                 onEnded(subscription, cancel.attempt());
             }
         } else if (effect instanceof ClientEffect.Complete complete) {
+            commands.remove(complete.request());
             Subscription ended = subscriptions.remove(complete.request());
             if (ended != null) {
                 checkEnd(ended, complete.outcome());
@@ -103,6 +113,13 @@ public final class ClientOracle {
 
     /** All effects have been carried out, and without a reply the core will do nothing before this time. */
     public void onIdle(long deadlineNanos) {
+        if (lastCommand != null
+                && commands.values().stream()
+                        .anyMatch(it -> it.session().equals(lastCommand.session())
+                                && it.sequence() < lastCommand.firstUnanswered())) {
+            report("ANSWER_GIVEN_UP", "acknowledges the answer of a command for which it still waits");
+        }
+        lastCommand = null;
         for (Subscription subscription : subscriptions.values()) {
             if (subscription.reply instanceof StoreReply.LeaseState lease && lease.ttlSeconds() <= 0) {
                 report("ENDED_LEASE_KEPT", "keeps a lease that a member has reported as ended");
@@ -135,6 +152,10 @@ public final class ClientOracle {
     }
 
     private void onSend(Send send) {
+        if (send.call() instanceof MemberCall.Execute command) {
+            commands.put(send.request(), command);
+            lastCommand = command;
+        }
         boolean renews = send.call() instanceof StoreCall.Renew;
         if (!(renews || send.call() instanceof StoreCall.Grant || send.call() instanceof StoreCall.Watch)) {
             return;

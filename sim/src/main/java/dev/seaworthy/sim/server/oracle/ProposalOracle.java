@@ -6,9 +6,11 @@ import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.sim.event.Sentence;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * Checks the limits that a leader has to enforce itself, because the member that took a call may know less. Stateless.
@@ -32,7 +34,15 @@ public record ProposalOracle(ClusterFacts cluster, CommittedLog log) {
     private static boolean addsData(byte[] payload) {
         KvCommand command = CommittedLog.isForStore(payload) ? KvCodec.decodeCommand(payload) : null;
         command = command instanceof UserCommand signed ? signed.command() : command;
-        return command instanceof Put || command instanceof LeaseCommand.Grant;
+        return mayPut(command) || command instanceof LeaseCommand.Grant;
+    }
+
+    /** Whether a command has a put, in any branch and at any depth. */
+    static boolean mayPut(Object command) {
+        return command instanceof Put
+                || command instanceof Transaction it
+                        && Stream.concat(it.then().stream(), it.otherwise().stream())
+                                .anyMatch(ProposalOracle::mayPut);
     }
 
     /** A member without a recorded name may never have been started. */

@@ -116,10 +116,10 @@ public final class WatchOracle {
         /** The watch learns that only the events from this revision on can still be watched. */
         public void compacted(long first) {
             // A member restored from a snapshot does not have the events of the compacted revision itself.
-            if (first <= watch.from() || first > store.compactedRevision() + 1) {
+            if (first <= next || first > store.compactedRevision() + 1) {
                 report(
                         "WRONG_COMPACTION",
-                        " asked for the events from revision " + watch.from() + " on and was told to start at " + first
+                        " needs the events from revision " + next + " on and was told to start at " + first
                                 + ", but the store is compacted at " + store.compactedRevision());
             }
         }

@@ -10,7 +10,6 @@ import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.Put;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
@@ -222,7 +221,7 @@ final class WriteOracle {
         }
         long quota = cluster.spec().limits().storeBytesMax();
         List<State> states = log.since(call.appliedIndex);
-        boolean addsData = command instanceof Put || call.request() instanceof LeaseRequest.Grant;
+        boolean addsData = ProposalOracle.mayPut(command) || call.request() instanceof LeaseRequest.Grant;
         if (call.rejection() != null) {
             // Another member may have acknowledged a compaction that has made space.
             if (addsData
