@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -41,6 +42,8 @@ import picocli.CommandLine.Spec;
         footer = "0 no violation, 1 a seed has a violation, 2 bad usage.")
 public final class CoverageCommand implements Callable<Integer> {
     private static final int JOBS_MAX = 1_024;
+    /** Threads share their counters, so seeds are counted in batches. A rare branch seldom occurs twice in one. */
+    private static final int BATCH_SEEDS_MIN = 10;
 
     private final CommandContext commandContext;
 
@@ -67,6 +70,14 @@ public final class CoverageCommand implements Callable<Integer> {
             description = "Also list the lines of these modules that have a branch that no seed executes.")
     private List<String> missed = List.of();
 
+    @Option(
+            names = "--rare",
+            paramLabel = "MODULE",
+            split = ",",
+            description =
+                    "Also list the lines of these modules that have a branch that some seeds execute, but fewer than one in 100.")
+    private List<String> rare = List.of();
+
     @Option(names = "--json", description = "Print one JSON object and nothing else.")
     private boolean json;
 
@@ -81,8 +92,13 @@ public final class CoverageCommand implements Callable<Integer> {
         try (CoverageRun run = new CoverageRun()) {
             boolean isClean = runSeeds(run);
             if (json) {
-                Json.print(spec.commandLine().getOut(), toJson(run.coverage()));
+                Json.print(spec.commandLine().getOut(), toJson(run.coverage(), rareLines(run)));
             } else {
+                rareLines(run)
+                        .forEach(it -> spec.commandLine()
+                                .getOut()
+                                .println(it.file() + ":" + it.line() + ": " + it.executed() + " of " + it.branches()
+                                        + " branches executed by one in 100 seeds or more"));
                 print(spec.commandLine().getOut(), run.coverage());
             }
             return isClean ? ExitCode.CLEAN : ExitCode.FOUND;
@@ -96,36 +112,47 @@ public final class CoverageCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--jobs must be from 1 to " + NumberFormats.count(JOBS_MAX));
         }
-        for (String module : missed) {
+        checkModules("--missed", missed);
+        checkModules("--rare", rare);
+    }
+
+    private void checkModules(String option, List<String> modules) {
+        for (String module : modules) {
             if (!ProductionClasses.MODULES.contains(module)) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--missed: '" + module + "' is not one of " + String.join(", ", ProductionClasses.MODULES));
+                        option + ": '" + module + "' is not one of " + String.join(", ", ProductionClasses.MODULES));
             }
         }
     }
 
     /** Returns whether all are clean. */
     boolean runSeeds(CoverageRun run) {
-        AtomicLong next = new AtomicLong(seeds.from());
         ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), commandContext);
-        Runnable job = () -> {
-            for (long seed = next.getAndIncrement(); seed <= seeds.to(); seed = next.getAndIncrement()) {
-                runSeed(run, seed);
-                synchronized (progress) {
-                    if (!json && progress.isDue()) {
-                        progress.show(NumberFormats.count(seed - seeds.from() + 1) + " of "
-                                + NumberFormats.count(seeds.size(), "seed"));
-                    }
-                }
-            }
-        };
         int threads = jobs == null ? commandContext.cores() : jobs;
+        long batchSeeds = rare.isEmpty() ? seeds.size() : Math.max(BATCH_SEEDS_MIN, threads);
         try (PoolWorkers workers = new PoolWorkers(threads)) {
-            workers.runAll(Collections.nCopies(threads, job));
+            for (long done = 0; done < seeds.size(); done += batchSeeds) {
+                AtomicLong next = new AtomicLong(done);
+                long end = done + Math.min(batchSeeds, seeds.size() - done);
+                Runnable job = () -> {
+                    for (long nth = next.getAndIncrement(); nth < end; nth = next.getAndIncrement()) {
+                        runSeed(run, seeds.from() + nth);
+                        showProgress(progress, nth + 1);
+                    }
+                };
+                workers.runAll(Collections.nCopies(threads, job));
+                run.endBatch();
+            }
         }
         progress.erase();
         return failed.isEmpty();
+    }
+
+    private synchronized void showProgress(ProgressLine progress, long done) {
+        if (!json && progress.isDue()) {
+            progress.show(NumberFormats.count(done) + " of " + NumberFormats.count(seeds.size(), "seed"));
+        }
     }
 
     private void runSeed(CoverageRun run, long seed) {
@@ -171,21 +198,38 @@ public final class CoverageCommand implements Callable<Integer> {
         }
     }
 
-    private ObjectNode toJson(List<ModuleCoverage> modules) {
+    private ObjectNode toJson(List<ModuleCoverage> modules, List<ModuleCoverage.MissedLine> rareLines) {
         ObjectNode result = Json.object().put("seeds", seeds.size()).put("violationsFound", failed.size());
         ObjectNode byName = result.putObject("modules");
         for (ModuleCoverage module : modules) {
             byName.putObject(module.name()).put("branches", module.branches()).put("executed", module.executed());
         }
-        ArrayNode lines = result.putArray("missed");
-        for (ModuleCoverage.MissedLine line : missedLines(modules)) {
-            lines.addObject()
+        addTo(result.putArray("missed"), missedLines(modules));
+        addTo(result.putArray("rare"), rareLines);
+        return result;
+    }
+
+    private static void addTo(ArrayNode array, List<ModuleCoverage.MissedLine> lines) {
+        for (ModuleCoverage.MissedLine line : lines) {
+            array.addObject()
                     .put("file", line.file())
                     .put("line", line.line())
                     .put("branches", line.branches())
                     .put("executed", line.executed());
         }
-        return result;
+    }
+
+    /** Each line counts only its branches that are not rare. */
+    private List<ModuleCoverage.MissedLine> rareLines(CoverageRun run) throws IOException {
+        List<ModuleCoverage.MissedLine> lines = new ArrayList<>();
+        for (String module : rare) {
+            Set<ModuleCoverage.MissedLine> neverExecuted =
+                    Set.copyOf(run.coverage(module, 1).missed());
+            run.coverage(module, (seeds.size() + 99) / 100).missed().stream()
+                    .filter(it -> !neverExecuted.contains(it))
+                    .forEach(lines::add);
+        }
+        return lines;
     }
 
     private List<ModuleCoverage.MissedLine> missedLines(List<ModuleCoverage> modules) {

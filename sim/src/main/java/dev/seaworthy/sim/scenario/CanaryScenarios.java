@@ -104,6 +104,8 @@ public final class CanaryScenarios {
                     null,
                     node(first - 1),
                     atNanos * dice.between(60, 90) / 100);
+        } else if (plan.voters() > 2 && dice.chance(50)) {
+            loseSuffixBehindLateReplies(node(first - 1));
         }
         preferredNode = isLong && dice.chance(70) ? node(first) : 0;
         int offset = dice.between(0, 1);
@@ -135,6 +137,17 @@ public final class CanaryScenarios {
                     dice.chance(50) ? node(first) : 0,
                     1);
         }
+    }
+
+    /** Old replies of a member arrive after it has lost their entries, and before it has got them again. */
+    private void loseSuffixBehindLateReplies(int node) {
+        plan.at(TIMEOUT_NANOS, FaultKind.STALE, null, node, TIMEOUT_NANOS);
+        plan.at(2 * TIMEOUT_NANOS, FaultKind.LOSE_SUFFIX, null, node, dice.between(1, TIMEOUT_NANOS / 4));
+        plan.on(
+                new Trigger(TriggerEvent.LOSS_REPORTED, node, 1, 0),
+                FaultKind.PARTITION,
+                PartitionShape.DEAF,
+                dice.between(TIMEOUT_NANOS, 4 * TIMEOUT_NANOS));
     }
 
     private int node(int position) {
@@ -188,7 +201,8 @@ public final class CanaryScenarios {
     Scenario served() {
         Scenario plain = plain();
         ServerSpec server = new ServerSpecGenerator(dice, TIMEOUT_NANOS)
-                .drawForCanaries(plan.nodes(), kinds.size() == 1 && hazards.allows(Hazards.Circumstance.MEMBERSHIP));
+                .drawForCanaries(
+                        plan.nodes(), kinds.size() == 1 && !isLong && hazards.allows(Hazards.Circumstance.MEMBERSHIP));
         if (kinds.contains(FaultKind.STALL_DATABASE) || kinds.contains(FaultKind.SLOW_DATABASE)) {
             server = new RecordDraft<>(server).set("application.durable", true).build();
         }

@@ -88,20 +88,6 @@ final class FaultSteps {
         plan.at(atNanos, LOSE_SUFFIX, null, node, SHORT_WHILE.drawNanos(dice, plan));
     }
 
-    /** The acknowledgements of a member arrive after it has lost their entries, and before it has stored them again. */
-    static void loseSuffixBehindLateReplies(Dice dice, FaultPlan plan, int nth) {
-        long node = dice.between(1, plan.voters());
-        long atNanos = someTime(dice, plan);
-        long timeoutNanos = plan.electionNanos();
-        long lostNanos = atNanos + dice.between(timeoutNanos / 4, timeoutNanos);
-        long downNanos = dice.logUniform(timeoutNanos / 100, timeoutNanos / 8);
-        plan.at(atNanos, dice.oneOf(DELAY, FaultKind.STALE), null, node, lostNanos - atNanos);
-        // The leader then needs this member for its commits.
-        plan.at(atNanos, FaultKind.PAUSE, null, node % plan.voters() + 1, 4 * timeoutNanos);
-        plan.at(lostNanos, LOSE_SUFFIX, null, node, downNanos);
-        plan.on(new Trigger(TriggerEvent.RECOVERY_BEGAN, node, nth, 0), FaultKind.SLOW_DISK, null, 3 * timeoutNanos);
-    }
-
     /** Keeps a node away for so long that the others get far ahead of it. */
     static void leaveBehind(Dice dice, FaultPlan plan, int nth) {
         long node = dice.between(1, plan.nodes());

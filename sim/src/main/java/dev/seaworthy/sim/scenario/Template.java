@@ -183,7 +183,6 @@ enum Template {
     /** A recovering replica, or its leader, fails. */
     INTERRUPTED_RECOVERY(
             repeat(times(1, 3), FaultSteps::loseSuffix),
-            sometimes(70, FaultSteps::loseSuffixBehindLateReplies),
             on(
                     times(1, 3),
                     anyOf(3, (dice, plan) -> dice.logUniform(100_000, plan.electionNanos()), RECOVERY_BEGAN),

@@ -81,7 +81,9 @@ public enum TriggerEvent {
     /** A request for a backup arrives at a server. */
     BACKUP_BEGUN,
     /** A change of the members arrives at a server. */
-    MEMBER_CHANGE_BEGUN;
+    MEMBER_CHANGE_BEGUN,
+    /** A replica that has lost data sends its first reply since its start. */
+    LOSS_REPORTED;
 
     /** Whether hosts of many groups have this moment. Their replicas share the disk, and forward nothing. */
     boolean occursOnHosts() {

@@ -219,7 +219,7 @@ public final class ServiceModel {
     /** The same for the call itself, which need not wait until what follows from an election is over. */
     public String excuseOfCall(int node, long arrivedNanos) {
         long calmNanos = arrivedNanos - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
-        return servingSinceNanos(node) <= arrivedNanos && calmNanos >= TimeBound.CALL.nanos(world.scenario()) / 2
+        return servingSinceNanos(node) <= arrivedNanos && calmNanos >= aftermathNanos()
                 ? null
                 : excuse(node, arrivedNanos);
     }
@@ -237,7 +237,15 @@ public final class ServiceModel {
         disturbedNanos[affected] = world.now();
         budget.renew();
         elections.onDisturbed(node);
+        if (affected == Disturbances.ALL && sinceNanos != NEVER) {
+            world.checkAfter(aftermathNanos(), this::openWindows);
+        }
         close(affected);
+    }
+
+    /** For how long a fault or an action excuses calls if it has no visible effect. */
+    private long aftermathNanos() {
+        return TimeBound.CALL.nanos(world.scenario()) / 4;
     }
 
     /** The operator has asked for something in any group that makes the hosts balance their leaders again. */

@@ -16,6 +16,7 @@ public final class ProtocolTriggers {
     private Member self;
     private boolean leading;
     private boolean recovering;
+    private boolean hasReplied;
     private boolean joint;
     private long acknowledgedIndex;
     private long configurationIndex;
@@ -31,6 +32,7 @@ public final class ProtocolTriggers {
         leading = false;
         joint = false;
         recovering = found.recovering();
+        hasReplied = false;
         acknowledgedIndex = 0;
     }
 
@@ -99,6 +101,10 @@ public final class ProtocolTriggers {
 
     /** Fires the triggers of faults that wait for such a message to be sent. */
     public void onSent(Message message) {
+        if (recovering && !hasReplied && message instanceof Message.AppendEntriesReply) {
+            hasReplied = true;
+            listener.accept(TriggerEvent.LOSS_REPORTED);
+        }
         if (message instanceof Message.RequestVoteReply reply && reply.granted()) {
             listener.accept(TriggerEvent.VOTE_SENT);
         } else if (message instanceof Message.AppendEntriesReply reply
