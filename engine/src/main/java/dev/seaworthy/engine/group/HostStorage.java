@@ -77,6 +77,9 @@ public interface HostStorage {
     /** Durably saves the state of a replica that does not exist yet, as a snapshot in which it is the only voter. */
     void saveImage(ReplicaId id, ReplicaImage image, Consumer<SnapshotMeta> then, Consumer<String> onFailure);
 
+    /** Deletes such a snapshot if its replica will never be created. After a failure, the next start does that. */
+    void discardImage(ReplicaId id, SnapshotMeta snapshot);
+
     /** Like {@link #create}, with a log that starts from that snapshot. */
     void createFrom(ReplicaId id, SnapshotMeta snapshot, long catalogVersion, Consumer<Stored> then);
 

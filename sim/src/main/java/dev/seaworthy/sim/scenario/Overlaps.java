@@ -72,7 +72,7 @@ final class Overlaps {
             Event<F> first = new Event<>(
                     inTurn(faults, number, PERIODS[0]),
                     dice.between(1, nodes),
-                    fromNanos + i * EPISODE_TIMEOUTS * timeoutNanos,
+                    fromNanos + timeoutNanos * EPISODE_TIMEOUTS * i,
                     durationNanos());
             episodes.add(new Episode<>(
                     List.of(first, during(first, inTurn(faults, number, PERIODS[1]))),

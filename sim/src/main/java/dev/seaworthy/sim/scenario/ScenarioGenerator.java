@@ -132,11 +132,15 @@ public final class ScenarioGenerator {
         }
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
         Scenario drawn = generateWithoutServer(seed, portfolio);
-        boolean mayBeDurable =
-                portfolio.profile() == null && portfolio.recipe() == null && drawn.effectiveServer() == null;
+        boolean overlaps = portfolio.profile() == Profile.OVERLAP;
+        boolean mayBeDurable = (portfolio.profile() == null || overlaps)
+                && portfolio.recipe() == null
+                && drawn.effectiveServer() == null;
         return generator.durable
                         || mayBeDurable
-                                && generator.randomFor(Dice.Part.DATABASE).chance(DURABLE_PERCENT)
+                                && generator
+                                        .randomFor(Dice.Part.DATABASE)
+                                        .chance(overlaps ? 5 * DURABLE_PERCENT : DURABLE_PERCENT)
                 ? ApplicationScenarios.forDurableStore(drawn, generator.hazards)
                 : generator.withServer(drawn);
     }
@@ -194,7 +198,7 @@ public final class ScenarioGenerator {
         ServerSpec server = settings.draw(
                 scenario.nodes(),
                 hazards.allows(Hazards.Circumstance.MEMBERSHIP),
-                profile == Profile.DEGRADED ? 20 : 50);
+                profile == Profile.DEGRADED ? 20 : profile == Profile.OVERLAP ? 80 : 50);
         return withServerFaults(scenario, workload, server);
     }
 

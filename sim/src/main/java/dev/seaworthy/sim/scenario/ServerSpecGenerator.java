@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class ServerSpecGenerator {
     private static final long SECOND_NANOS = 1_000_000_000;
 
+    private static final int STRESS_PERCENT = 25;
     private static final List<RequestFeature> OF_CANARIES = List.of(RequestFeature.FOLLOW_UPS, RequestFeature.CANARIES);
 
     private final Dice random;
@@ -73,8 +74,7 @@ final class ServerSpecGenerator {
                 null);
         ApplicationSpec application = drawn.applicationPpm() > 0 && random.chance(60) ? application(nodes) : null;
         StressSpec stress = new StressSpec(random.between(10, 30), percentOfUnit(2, 8));
-        // One in 13. This outcome occurs in none of the seeds up to 100, which the documentation shows.
-        return random.between(1, 13) == 7
+        return random.chance(STRESS_PERCENT)
                 ? withSmallStore(drawn).with(application, stress)
                 : drawn.with(application, null);
     }

@@ -110,7 +110,7 @@ final class OutageBudget {
                     "OUTAGE_BUDGET",
                     Sentence.node(leader),
                     " hands over to ",
-                    Sentence.node((int) target.nodeId()),
+                    Sentence.node(target.nodeId()),
                     " for its priority again, without a backoff");
         }
     }

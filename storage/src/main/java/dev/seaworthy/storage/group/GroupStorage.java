@@ -205,6 +205,18 @@ public final class GroupStorage implements HostStorage {
     }
 
     @Override
+    public void discardImage(ReplicaId id, SnapshotMeta snapshot) {
+        Runnable work = () -> {
+            try {
+                new PrefixedBlobs(blobs, id).delete(SnapshotArchive.nameOf(snapshot));
+            } catch (StoreException leftForTheNextStart) {
+                // No replica depends on it.
+            }
+        };
+        shared.workers().submit(StorageWorkers.Lane.SAVE, work, () -> {});
+    }
+
+    @Override
     public void createFrom(ReplicaId id, SnapshotMeta snapshot, long version, Consumer<Stored> then) {
         foundBlobs.put(id, List.of(SnapshotArchive.nameOf(snapshot)));
         change(() -> log.createFrom(id, snapshot, version), /* needsCommit= */ false, then);

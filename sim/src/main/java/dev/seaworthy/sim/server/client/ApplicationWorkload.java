@@ -10,6 +10,9 @@ final class ApplicationWorkload {
     /** More commands than a session has capacity for. */
     private static final int BURST_COMMANDS = ClientCore.SEQUENCES_MAX + 4;
 
+    /** About what its session, its entry and its frame add to a command. */
+    private static final int COMMAND_OVERHEAD_BYTES = 100;
+
     private ApplicationWorkload() {}
 
     static void perform(Operation operation, CoreClient client) {
@@ -21,7 +24,7 @@ final class ApplicationWorkload {
             operation.begin(() -> BURST_COMMANDS + " commands for the application");
             long bytes = 0;
             for (int left = BURST_COMMANDS; left > 0; left--) {
-                bytes += execute(operation, client);
+                bytes += execute(operation, client) + COMMAND_OVERHEAD_BYTES;
             }
             operation.world.service().onBurst(bytes);
         } else {
