@@ -235,6 +235,7 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public CheckpointWriter checkpoint(Path target) throws Exception {
+        node.host.trace("begins a checkpoint of index " + index);
         if (node.host.failsCheckpoint()) {
             throw new InjectedFailure();
         }

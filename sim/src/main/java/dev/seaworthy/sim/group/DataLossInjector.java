@@ -1,11 +1,14 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.sim.disk.LevelDbModel;
+import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.KeyLayout;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +38,7 @@ record DataLossInjector(World world) {
                         .findFirst()
                         .orElse(key);
             }
-            host.trace("has a bit flipped in the block of the key "
-                    + HexFormat.of().formatHex(key));
+            emitBitRot(host, "the block with the " + describe(key));
             host.disk.keys.files().damageBlock(key, tables);
         }
     }
@@ -61,7 +63,9 @@ record DataLossInjector(World world) {
         if (files.batchesInLogFile() < 2) {
             return;
         }
-        host.trace(evident ? "has a bit flipped in its log file" : "loses the last commits of its shared log");
+        world.emit(() -> evident
+                ? new DiskEvent.Rotted(host.id, "its log file")
+                : new DiskEvent.Step(host.id, "loses the last commits of its shared log"));
         host.lifeCycle.onSharedDamage();
         // Short cuts escape late marks, and long ones take the creation of replicas.
         int most = files.batchesInLogFile();
@@ -90,15 +94,26 @@ record DataLossInjector(World world) {
                 .toList();
         if (!snapshots.isEmpty() && draws.percent(25)) {
             String name = draws.oneOf(snapshots);
-            host.trace("has a bit flipped in the snapshot " + name);
+            emitBitRot(host, "the snapshot " + name);
             disk.blobs.flipBit(name, draws.below(Byte.SIZE * disk.blobs.size(name)));
         } else {
             flipBit(host, draws.oneOf(victim.keys()), draws);
         }
     }
 
-    private static void flipBit(SimHost host, byte[] key, DrawSequence draws) {
-        host.trace("has a bit flipped in the value of the key " + HexFormat.of().formatHex(key));
+    private void flipBit(SimHost host, byte[] key, DrawSequence draws) {
+        emitBitRot(host, "the " + describe(key));
         host.disk.keys.flip(key, draws.below(Byte.SIZE * host.disk.keys.durableValue(key).length));
+    }
+
+    private void emitBitRot(SimHost host, String what) {
+        world.emit(() -> new DiskEvent.Rotted(host.id, what));
+    }
+
+    private static String describe(byte[] key) {
+        return key.length > StoredReplica.PREFIX_BYTES
+                ? KeyLayout.describe(Arrays.copyOfRange(key, StoredReplica.PREFIX_BYTES, key.length)) + " of group "
+                        + StoredReplica.ownerOf(key, 1).groupId()
+                : "record of key 0x" + HexFormat.of().formatHex(key);
     }
 }

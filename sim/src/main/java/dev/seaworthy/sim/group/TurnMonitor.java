@@ -78,6 +78,7 @@ final class TurnMonitor implements TurnObserver {
     }
 
     private void onRead(long firstIndex) {
+        group.trace(node, () -> "reads its log from entry " + firstIndex + " on");
         reads.requested(
                 replica.core().term(),
                 firstIndex,

@@ -105,7 +105,8 @@ final class ApplicationServer implements ServerObserver {
 
     @Override
     public void onBug(RuntimeException bug) {
-        // Reported like every other exception of the code under test.
+        // Reported like every other exception of the code under test, unless an oracle sees its effect first.
+        world.onThrown(bug);
         world.after(0, () -> {
             throw bug;
         });

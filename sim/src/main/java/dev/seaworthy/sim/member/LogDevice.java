@@ -51,6 +51,7 @@ final class LogDevice {
 
     /** The replica asks for entries. */
     void readRequested(long firstIndex) {
+        world.emit(() -> new DiskEvent.Step(node.id, "reads its log from entry " + firstIndex + " on"));
         reads.requested(
                 node.core().term(), firstIndex, node.core().configuration().members());
     }

@@ -142,6 +142,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
 
     @Override
     public void read(SnapshotMeta snapshot, long offset, int bytes) {
+        world.emit(() -> new DiskEvent.Step(node.id, "reads its snapshot from byte " + offset + " on"));
         blobs.failNextRead(errors.failsRead());
         readIdentity = identityOf(snapshot) + offset;
         snapshots.read(snapshot, offset, bytes);

@@ -157,6 +157,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public void onThrown(Throwable failure) {
+        world.onThrown(failure);
+    }
+
+    @Override
     public Scenario scenario() {
         return world.scenario();
     }

@@ -125,6 +125,7 @@ final class ServerDatabase implements DurableObserver {
         if (cause instanceof InjectedFailure) {
             world.checkpointFailed(server.node);
         } else {
+            world.onThrown(cause);
             report("DurableState", "FAILED", "gets " + cause.getClass().getSimpleName() + " while " + action);
         }
     }

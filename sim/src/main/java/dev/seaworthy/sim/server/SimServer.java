@@ -360,7 +360,8 @@ public final class SimServer {
 
         @Override
         public void onBug(RuntimeException bug) {
-            // Reported like every other exception of the code under test.
+            // Reported like every other exception of the code under test, unless an oracle sees its effect first.
+            world.onThrown(bug);
             world.schedule(world.now(), node, () -> {
                 throw bug;
             });
