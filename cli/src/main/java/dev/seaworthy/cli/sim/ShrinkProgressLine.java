@@ -39,7 +39,8 @@ final class ShrinkProgressLine implements ShrinkProgress {
                 + NumberFormats.count(shrunk.tries()) + " tries in " + NumberFormats.duration(line.nanos())
                 + (shrunk.minimal() ? ", nothing more can be removed" : ", stopped early: more might be removable"));
         out.println();
-        out.println(story);
+        out.println(
+                story + ShrinkResult.seedChange(before.seed(), shrunk.scenario().seed()));
         String departures = Departures.sentence(shrunk.scenario());
         if (!departures.isEmpty()) {
             out.println();

@@ -13,6 +13,14 @@ import dev.seaworthy.sim.scenario.Scenario;
  *     search ended at its limit on candidates
  */
 public record ShrinkResult(Scenario scenario, Violation violation, long tries, boolean minimal) {
+    /** A paragraph that says that shrinking has changed the seed, after an empty line; empty if it has not. */
+    public static String seedChange(long before, long after) {
+        return before == after
+                ? ""
+                : "\n\nShrinking changed the seed from " + before + " to " + after
+                        + ", whose delays let more be removed.";
+    }
+
     /** The number of client operations before the heal. */
     public int operations() {
         return (int) scenario.operationCount();

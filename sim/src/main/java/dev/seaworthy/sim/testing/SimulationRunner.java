@@ -27,6 +27,7 @@ import dev.seaworthy.sim.scratch.SecondJvm;
 import dev.seaworthy.sim.shrink.CandidateSearch;
 import dev.seaworthy.sim.shrink.FaultNecessity;
 import dev.seaworthy.sim.shrink.ShrinkProgress;
+import dev.seaworthy.sim.shrink.ShrinkResult;
 import dev.seaworthy.sim.shrink.Shrinker;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
 import dev.seaworthy.sim.story.Evidence;
@@ -279,6 +280,9 @@ public final class SimulationRunner {
                     .shrink(failure.scenario())
                     .flatMap(shrunk -> trace(shrunk.scenario(), 0))
                     .map(found -> withStackOf(failure, found))
+                    .map(it -> it.withStory(it.story()
+                            + ShrinkResult.seedChange(
+                                    failure.scenario().seed(), it.scenario().seed())))
                     .orElseThrow(() -> new UnrepeatableException(failure.seed()));
             return isRepeatable(small.scenario())
                     ? small
