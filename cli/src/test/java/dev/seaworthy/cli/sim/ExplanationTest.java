@@ -5,7 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.shrink.ShrinkResult;
+import dev.seaworthy.sim.story.Evidence;
+import dev.seaworthy.sim.story.TracedRun;
+import dev.seaworthy.zoo.PatchedBuild;
+import dev.seaworthy.zoo.PatchedRunner;
+import dev.seaworthy.zoo.ZooPatch;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,16 +37,19 @@ class ExplanationTest {
     @TempDir
     private Path folder;
 
-    private static String replay(String bug, String... options) throws IOException {
+    private static Path recorded(String bug) throws IOException {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(HOME.resolve("sim/src/test/resources/corpus"), bug + "-*")) {
-            var run = Shell.run(Stream.concat(
-                                    Stream.of("replay", files.iterator().next().toString(), "--zoo", bug),
-                                    Stream.of(options))
-                            .toArray(String[]::new))
-                    .expect(1);
-            return run.out() + run.err();
+            return files.iterator().next();
         }
+    }
+
+    private static String replay(String bug, String... options) throws IOException {
+        var run = Shell.run(
+                        Stream.concat(Stream.of("replay", recorded(bug).toString(), "--zoo", bug), Stream.of(options))
+                                .toArray(String[]::new))
+                .expect(1);
+        return run.out() + run.err();
     }
 
     @ParameterizedTest
@@ -46,12 +59,31 @@ class ExplanationTest {
             144 | MemberChangeExecution.write
             371 | g2: opens n1#3 with entries up to 0
             035 | and waits for
+            188 | the fault 'stall disk' began; n1 n2 n3 had a disk that stopped
+            188 | logged “reads its log from entry 2 on”
+            284 | logged “begins a checkpoint of index 2”
+            327 | the group is placed on n1#2 n2#2 n3#2; n3 n1 n2 started with an empty log
+            379 | suffered bit rot in the block with the header of a batch (key 'D', 1) of group 1
             """)
     void outputHasTheDecisiveStepAndNoVotes(String bug, String step) throws IOException {
         String output = replay(bug);
 
         assertTrue(output.contains(step), output);
         assertFalse(output.contains("granted its vote"), output);
+    }
+
+    @Test
+    void lostLeadershipIsExplainedByRolesAndByTheSenderOfTheMessage() throws IOException {
+        Path page = folder.resolve("report.html");
+        String output = replay("268", "--html", page.toString());
+        assertTrue(output.contains("logged “is FOLLOWER in term 2"), output);
+        assertTrue(output.split("The last events at n2, until", -1)[1].contains("gets n1>n2 TimeoutNow"), output);
+        assertFalse(
+                Pattern.compile("heartbeat|confirmed a read|committed up to")
+                        .matcher(output)
+                        .find(),
+                output);
+        assertTrue(Files.readString(page).contains(" open><summary>Calls, and decisions"));
     }
 
     @ParameterizedTest
@@ -77,9 +109,52 @@ class ExplanationTest {
     }
 
     @Test
+    void exceptionOfAWorkerIsShownWithItsStack() throws Exception {
+        Path patch = Files.writeString(folder.resolve("999-job-throws.patch"), """
+                # name: job-throws
+                # breaks: a job does not throw
+                # source: this test
+                # shows: a call fails
+                diff --git a/%1$s b/%1$s
+                --- a/%1$s
+                +++ b/%1$s
+                @@ -78,2 +78,2 @@
+                             try {
+                -                result = work.get();
+                +                result = java.util.List.<T>of().iterator().next();
+                """.formatted(
+                        "server/core/src/main/java/dev/seaworthy/server/call/JobQueue.java"));
+        String output = Evidence.withStory(TracedRun.of(
+                new PatchedRunner(PatchedBuild.of(ZooPatch.read(patch), HOME)), ScenarioJson.read(recorded("141"))));
+        assertTrue(output.contains("Caused by: java.util.NoSuchElementException"), output);
+        assertTrue(output.contains("JobQueue$Job.work("), output);
+    }
+
+    @Test
+    void shrinkingSaysWhenItHasChangedTheSeed() {
+        Scenario before = ScenarioJson.read("{\"seed\": 5}", "before");
+        for (int seed : List.of(5, 17)) {
+            StringWriter out = new StringWriter();
+            ShrinkResult shrunk =
+                    new ShrinkResult(ScenarioJson.read("{\"seed\": " + seed + "}", "after"), null, 1, true);
+            new ShrinkProgressLine(new PrintWriter(out), () -> 0, false).summary(before, shrunk, "");
+            assertEquals(seed != 5, out.toString().contains("changed the seed from 5 to " + seed), out::toString);
+        }
+    }
+
+    @Test
+    void storyOfTheManualIsPrinted() throws IOException {
+        String output = replay("085");
+        blockOfTheManual(1).lines().forEach(line -> assertTrue(output.contains(line.replace("...", "")), output));
+    }
+
+    private static String blockOfTheManual(int nth) throws IOException {
+        return Files.readString(HOME.resolve("docs/testers/debugging.md")).split("```.*", -1)[2 * nth - 1];
+    }
+
+    @Test
     void scenarioOfTheManualRunsAndWarnsOnlyIfAFaultComesTooLate() throws IOException {
-        String text =
-                Files.readString(HOME.resolve("docs/testers/debugging.md")).split("```.*", -1)[1];
+        String text = blockOfTheManual(2);
         Path file = Files.writeString(folder.resolve("scenario.json"), text);
         assertEquals("", Shell.run("replay", file.toString()).expect(0).err());
 

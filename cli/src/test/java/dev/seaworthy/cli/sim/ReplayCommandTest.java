@@ -180,7 +180,7 @@ class ReplayCommandTest {
     @Test
     void violationIsDescribedAsAStory() {
         String out = Shell.run(PLANTED, "replay", "3").expect(1).out();
-        assertTrue(out.contains("Then, at 2500.0 ms, ElectionSafety was violated: n1 and n2 both"), out);
+        assertTrue(out.contains("At 2500.0 ms, ElectionSafety was violated: n1 and n2 both"), out);
     }
 
     @Test

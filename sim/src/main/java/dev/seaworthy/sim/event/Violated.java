@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.event;
 
+import java.util.List;
+
 /**
  * A property is found broken.
  *
@@ -10,6 +12,14 @@ package dev.seaworthy.sim.event;
  * @param thrown what the code under test threw; null if it threw nothing
  */
 public record Violated(String property, String code, Sentence story, ThrownException thrown) implements RunEvent {
+    /** The indexes of the entries that the story names. */
+    public List<Long> entries() {
+        return story.names().stream()
+                .filter(name -> name.kind() == Sentence.Kind.ENTRY)
+                .map(Sentence.Ref::number)
+                .toList();
+    }
+
     @Override
     public String place() {
         return "oracle";

@@ -40,7 +40,7 @@ record FailureParts(
                         .map(it -> lastWriteOf(recording, it))
                         .orElse(null)
                 : causeOfTheVerdict(recording);
-        Event step = deed == null ? null : beginning(recording, deed);
+        Event step = deed == null || deed.atNanos() < violation.atNanos() ? null : beginning(recording, deed);
         String place = deed == null ? "" : deed.place();
         ThrownException thrown = violation.violated().thrown();
         if (thrown != null && isCrash) {

@@ -80,6 +80,9 @@ final class ReportData {
         json.name("leases").value(subject.leases());
         field("heal", subject.healNanos());
         field("brokenAt", findings.violation().map(Violation::atNanos).orElse(-1L));
+        field(
+                "namedIndexes",
+                findings.violation().map(it -> it.violated().entries()).orElse(List.of()));
         field("events", rows(recording.events().size(), this::event));
         field("lines", lineNumbers());
         field("flights", recording.flights().stream().map(this::flight).toList());

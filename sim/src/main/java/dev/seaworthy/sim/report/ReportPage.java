@@ -163,7 +163,8 @@ public final class ReportPage {
 
     private static String evidence(List<Evidence> sections) {
         return sections.stream()
-                .map(it -> "<details class=\"evidence\"><summary>" + PageTemplate.escape(it.title()) + "</summary><pre>"
+                .map(it -> "<details class=\"evidence\"" + (it.isOpen() ? " open" : "") + "><summary>"
+                        + PageTemplate.escape(it.title()) + "</summary><pre>"
                         + PageTemplate.escape(String.join("\n", it.lines())) + "</pre></details>\n")
                 .collect(Collectors.joining());
     }

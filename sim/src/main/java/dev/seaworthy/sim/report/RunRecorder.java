@@ -107,14 +107,19 @@ public final class RunRecorder implements RunSink {
     }
 
     /**
-     * Appends the pending violations after all events of their instant. The cause is the event reported right after the
-     * violation, or else the one before it.
+     * Appends the pending violations after all events of their instant. The cause is the last event before the
+     * violation, at the place that goes on after it: an oracle may judge a step before the step is reported.
      */
     private void showVerdicts() {
         for (Verdict verdict : verdicts) {
-            boolean isCauseRecorded =
-                    verdict.next() < events.size() && events.get(verdict.next()).atNanos() == verdict.atNanos();
-            int cause = isCauseRecorded ? verdict.next() : verdict.next() - 1;
+            Event next = verdict.next() < events.size() ? events.get(verdict.next()) : null;
+            int cause = verdict.next() - 1;
+            while (cause >= 0
+                    && next != null
+                    && next.atNanos() == verdict.atNanos()
+                    && !events.get(cause).place().equals(next.place())) {
+                cause--;
+            }
             numbers.set(verdict.number(), events.size());
             events.add(new Event(verdict.atNanos(), verdict.violated(), cause < 0 ? List.of() : List.of(cause), false));
         }

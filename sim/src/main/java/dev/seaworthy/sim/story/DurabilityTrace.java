@@ -40,7 +40,7 @@ final class DurabilityTrace {
 
     /** The clauses about the entry, in the order of events; empty for other kinds of failures. */
     static List<Clause> of(List<TracedRun.Timed> events, Violation violation) {
-        List<Long> named = entriesIn(violation);
+        List<Long> named = violation.violated().entries();
         if (!ABOUT_DISKS.contains(violation.property()) || named.isEmpty()) {
             return List.of();
         }
@@ -49,14 +49,6 @@ final class DurabilityTrace {
             work.read(events.get(i), i);
         }
         return work.clauses;
-    }
-
-    /** The indexes of the entries that a violation names. */
-    static List<Long> entriesIn(Violation violation) {
-        return violation.violated().story().names().stream()
-                .filter(name -> name.kind() == Sentence.Kind.ENTRY)
-                .map(Sentence.Ref::number)
-                .toList();
     }
 
     private void read(TracedRun.Timed timed, int number) {

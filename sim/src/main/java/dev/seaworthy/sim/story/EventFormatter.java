@@ -38,7 +38,9 @@ final class EventFormatter {
         on(MachineEvent.StartRefused.class, BLOW, e -> sentence("refused to start: ", e.reason()));
         register(
                 OperatorEvent.HostsStep.class,
-                e -> new WeightedSentence(e.line().startsWith("the step") ? BLOW : TURN, sentence(e.line())));
+                e -> new WeightedSentence(
+                        e.line().startsWith("the step") ? BLOW : e.line().contains(" ends: ") ? STEP : TURN,
+                        sentence(e.line())));
         on(MachineEvent.ShutdownBegun.class, BLOW, e -> sentence("began to shut down"));
         on(DiskEvent.Failed.class, BLOW, e -> sentence("had its storage fail: ", e.evidence()));
         on(MachineEvent.Killed.class, BLOW, e -> sentence("was killed"));
@@ -75,15 +77,13 @@ final class EventFormatter {
         register(
                 OperatorEvent.ActionBegun.class,
                 e -> e.action() == 0
-                        ? new WeightedSentence(STEP, sentence("the operator started to ", e.what()))
+                        ? null
                         : new WeightedSentence(
                                 BLOW - 2,
                                 sentence(
                                         "the operator started to ",
                                         e.what(),
-                                        " (action " + e.action() + ", ",
-                                        e.manner(),
-                                        ")")));
+                                        " (action " + e.action() + ", " + e.manner() + ")")));
         on(OperatorEvent.Asked.class, TURN, e -> sentence("the operator asked ", node(e.node()), " ", e.what()));
         on(ProtocolEvent.ChangeRefused.class, TURN, e -> sentence("refused the change", because(e.why())));
         on(ProtocolEvent.TransferFailed.class, TURN, e -> sentence("did not transfer leadership", because(e.why())));
@@ -241,7 +241,7 @@ final class EventFormatter {
 
     private static WeightedSentence configuration(ProtocolEvent.ConfigurationUsed e) {
         if (e.index() <= 1) {
-            return new WeightedSentence(STEP - 15, sentence("adopted the initial configuration"));
+            return null;
         }
         String before = e.before() == null ? "" : " (before: " + e.before() + ")";
         return new WeightedSentence(

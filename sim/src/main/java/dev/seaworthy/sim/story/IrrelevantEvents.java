@@ -1,25 +1,29 @@
 package dev.seaworthy.sim.story;
 
 import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.event.ClientEvent.RequestSent;
 import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent.Held;
 import dev.seaworthy.sim.event.MessageEvent.Sent;
 import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
-import dev.seaworthy.sim.event.ProtocolEvent.Halted;
+import dev.seaworthy.sim.event.ProtocolEvent.Committed;
+import dev.seaworthy.sim.event.ProtocolEvent.EntriesAppended;
 import dev.seaworthy.sim.event.ProtocolEvent.LogCompacted;
+import dev.seaworthy.sim.event.ProtocolEvent.OwnEntryAppended;
+import dev.seaworthy.sim.event.ProtocolEvent.ReadConfirmed;
 import dev.seaworthy.sim.event.ProtocolEvent.RoleChanged;
 import dev.seaworthy.sim.event.ProtocolEvent.SnapshotTaken;
+import dev.seaworthy.sim.event.QuorumCount;
 import dev.seaworthy.sim.event.RunEvent;
-import dev.seaworthy.sim.event.Violated;
 import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Finds events that look like turning points but had no part in the failure: snapshots that a node took for itself,
- * unless the failure is about snapshots; a heal with nothing to heal; and, if the failure is not about elections, the
- * contest for votes, since naming the leader is enough. For a single run.
+ * Finds events that had no part in the failure: reads, commits and a node's own snapshots, unless they belong to its
+ * {@link Topic}; a heal with nothing to heal; and, if the failure is not about elections, the contest for votes, since
+ * naming the leader is enough. For a single run.
  */
 final class IrrelevantEvents {
     /** Properties that an election which has been won can break. */
@@ -33,10 +37,6 @@ final class IrrelevantEvents {
             "Campaign",
             "Transfer",
             "Failover");
-
-    /** Parts of the codes of failures in which snapshots have a part. */
-    private static final List<String> ABOUT_SNAPSHOTS =
-            List.of("SNAPSHOT", "COMPACT", "CHUNK", "BASE_MOVED", "LAGGARD");
 
     private final TreeSet<Integer> innocent = new TreeSet<>();
 
@@ -57,25 +57,25 @@ final class IrrelevantEvents {
         if (!ABOUT_VOTES.contains(violation.property()) && !violation.property().contains("Vote")) {
             leaveContestsOut(all, violation.violated().code().contains("VOTE"), Evidence.isAboutWaiting(violation));
         }
-        boolean isAboutSnapshots = isAboutSnapshots(violation.violated());
+        List<Topic> topics = Topic.of(violation);
+        boolean followsReads = topics.contains(Topic.READS) || Evidence.isAboutWaiting(violation);
         for (int i = 0; i < all.size(); i++) {
-            String own = ownSnapshot(all.get(i).event());
-            if (own != null && !isAboutSnapshots && !used.contains(own)) {
+            RunEvent event = all.get(i).event();
+            String own = ownSnapshot(event);
+            boolean isOfLog = event instanceof Committed commit && isQuorum(commit.count())
+                    || event instanceof RequestSent
+                    || event instanceof EntriesAppended
+                    || event instanceof OwnEntryAppended;
+            if (own != null && !topics.contains(Topic.SNAPSHOTS) && !used.contains(own)
+                    || !followsReads && event instanceof ReadConfirmed read && isQuorum(read.count())
+                    || !followsReads && isOfLog && !topics.isEmpty()) {
                 innocent.add(i);
             }
         }
     }
 
-    private static boolean isAboutSnapshots(Violated violated) {
-        if (violated.code().isEmpty()
-                || violated.thrown() != null
-                || violated.property().equals(Halted.PROPERTY)) {
-            // Code that halts or throws says why only in its own words.
-            return violated.story().words().contains("snapshot")
-                    || violated.story().words().contains("compact");
-        }
-        return violated.property().startsWith("Snapshot")
-                || ABOUT_SNAPSHOTS.stream().anyMatch(violated.code()::contains);
+    private static boolean isQuorum(QuorumCount count) {
+        return count == null || count.isQuorum();
     }
 
     /** The node and index of a snapshot that a node took for itself; null for other events. */

@@ -116,7 +116,7 @@ final class RivalLeaders {
     private TreeSet<Long> inConflict(Violation violation) {
         List<LeaderWrites> all = new ArrayList<>(writings.values());
         TreeSet<Long> named = new TreeSet<>();
-        for (long index : DurabilityTrace.entriesIn(violation)) {
+        for (long index : violation.violated().entries()) {
             boolean differs = all.stream().anyMatch(a -> all.stream().anyMatch(b -> a.contradicts(b, index)));
             if (differs) {
                 named.add(index);

@@ -2,18 +2,27 @@ package dev.seaworthy.sim.story;
 
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.ClientEvent.RequestSent;
+import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.FaultEvent.Healed;
+import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MachineEvent.Killed;
 import dev.seaworthy.sim.event.MachineEvent.Started;
+import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.MessageEvent.Sent;
 import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.NodeEvent;
+import dev.seaworthy.sim.event.OperatorEvent;
+import dev.seaworthy.sim.event.ProtocolEvent.ChangeRefused;
 import dev.seaworthy.sim.event.ProtocolEvent.Committed;
+import dev.seaworthy.sim.event.ProtocolEvent.ConfigurationUsed;
+import dev.seaworthy.sim.event.ProtocolEvent.TransferFailed;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Sentence.Kind;
 import dev.seaworthy.sim.event.Sentence.Ref;
+import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.sim.story.TracedRun.Timed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,11 +30,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Describes a failure in one paragraph: the faults, votes, leaders and commits that led to the violation, in order and
- * with times. For a long run, the story keeps what concerns the nodes, entries and terms that the violation names, and
+ * Describes a failure as a short list: the faults, the leaders and the events of its {@link Topic}, in order and with
+ * times. For a long run, the story keeps what concerns the nodes, entries and terms that the violation names, and
  * prefers later events.
  *
  * <p>Works best for small runs. For a shrunk run, hardly anything relevant is left out.
@@ -43,6 +53,11 @@ public final class Story {
     /** A run with more of these has not been shrunk, so that most of its faults do not matter. */
     private static final int FAULT_CLAUSES_MAX = 40;
 
+    private static final int QUOTES_MAX = 5;
+
+    /** For so long after a step of the operator, the changes that it can cause are listed with that step. */
+    private static final long EFFECTS_NANOS = 10_000_000;
+
     private static final int NAMED_NODE = 12;
     private static final int NAMED_NUMBER = 15;
     private static final int LATE_MAX = 20;
@@ -55,25 +70,35 @@ public final class Story {
      *
      * @param atNanos when it happened, in virtual nanoseconds
      * @param words the actor and the action, as a sentence without its final period
-     * @param number the number of the event that the step describes, from 0
+     * @param number the number of the first event that the step describes, from 0
      */
     public record Step(long atNanos, String words, int number) {}
 
-    /** The steps that the paragraph describes, without the violation itself; empty if no property was broken. */
+    /** The steps of the list, without the violation itself; empty if no property was broken. */
     public static List<Step> steps(TracedRun run) {
-        List<Step> steps = new ArrayList<>();
-        run.violation().ifPresent(violation -> {
-            for (Clause clause : chosen(clauses(run.events(), violation), violation)) {
-                String who = clause.actor().isEmpty() ? "" : clause.actor() + " ";
-                steps.add(new Step(clause.atNanos(), who + clause.did(), clause.number()));
+        List<List<Clause>> steps = new ArrayList<>();
+        for (Clause clause :
+                run.violation().map(it -> chosen(clauses(run, it), it)).orElse(List.of())) {
+            if (steps.isEmpty() || !continues(steps.get(steps.size() - 1), clause)) {
+                steps.add(new ArrayList<>());
             }
-        });
-        return steps;
+            steps.get(steps.size() - 1).add(clause);
+        }
+        return steps.stream()
+                .map(it -> new Step(it.get(0).atNanos(), words(it), it.get(0).number()))
+                .toList();
     }
 
-    /** The paragraph; empty if no property was broken. */
+    /** One line for each step, and one for the violation; empty if no property was broken. */
     public static String of(TracedRun run) {
-        return run.violation().map(violation -> of(violation, run.events())).orElse("");
+        StringBuilder list = new StringBuilder();
+        steps(run)
+                .forEach(it ->
+                        list.append(String.format(Locale.ROOT, "%9s ms  %s\n", millis(it.atNanos()), it.words())));
+        return run.violation()
+                .map(it -> (list.isEmpty() ? "At " : "What led to it:\n" + list + "Then, at ") + millis(it.atNanos())
+                        + " ms, " + it.property() + " was violated: " + it.story() + ".")
+                .orElse("");
     }
 
     /** The first sentence of a violation, or its first clauses if that is long. */
@@ -88,41 +113,75 @@ public final class Story {
                 : first.substring(0, first.offsetByCodePoints(HEADLINE_CHARS_MAX, -1)) + "…";
     }
 
-    private static String of(Violation violation, List<TracedRun.Timed> events) {
-        List<Clause> clauses = chosen(clauses(events, violation), violation);
-        StringBuilder story = new StringBuilder();
-        String lastWho = null;
-        for (int i = 0; i < clauses.size(); i++) {
-            Clause clause = clauses.get(i);
-            boolean continues =
-                    i > 0 && !clause.actor().isEmpty() && clause.actor().equals(lastWho);
-            if (continues && clause.atNanos() == clauses.get(i - 1).atNanos()) {
-                story.append(", ");
-            } else {
-                story.append(i == 0 ? "At " : continues ? ", at " : "; at ")
-                        .append(millis(clause.atNanos()))
-                        .append(" ms ");
-            }
-            story.append(continues || clause.actor().isEmpty() ? "" : clause.actor() + " ")
-                    .append(clause.did());
-            lastWho = clause.actor();
+    /**
+     * Whether the clause is an effect of the step's fault or operator, or what the step's node did at the same time.
+     */
+    private static boolean continues(List<Clause> step, Clause clause) {
+        Clause first = step.get(0);
+        Clause last = step.get(step.size() - 1);
+        RunEvent event = clause.event();
+        if (first.event() instanceof OperatorEvent && clause.atNanos() - first.atNanos() <= EFFECTS_NANOS) {
+            return event instanceof OperatorEvent && clause.weight() == Clause.TURN
+                    || event instanceof Started
+                    || event instanceof ConfigurationUsed
+                    || event instanceof ChangeRefused
+                    || event instanceof TransferFailed;
         }
-        story.append(clauses.isEmpty() ? "At " : ". Then, at ")
-                .append(millis(violation.atNanos()))
-                .append(" ms, ");
-        return story.append(violation.property())
-                .append(" was violated: ")
-                .append(violation.story())
-                .append('.')
-                .toString();
+        boolean isStruck = first.event() instanceof FaultEvent
+                && (event instanceof MachineEvent || event instanceof DiskEvent)
+                && concerns(first.did(), event);
+        return millis(clause.atNanos()).equals(millis(last.atNanos()))
+                && !clause.actor().isEmpty()
+                && (isStruck
+                        || clause.actor().equals(last.actor())
+                        || clause.did().equals(last.did()));
     }
 
-    private static List<Clause> clauses(List<TracedRun.Timed> events, Violation violation) {
+    /** Names an actor once for its consecutive actions, and an action once for its consecutive actors. */
+    private static String words(List<Clause> step) {
+        StringBuilder words = new StringBuilder();
+        String before = null;
+        for (int i = 0; i < step.size(); i++) {
+            String who = step.get(i).actor();
+            Sentence did = step.get(i).did();
+            while (!who.isEmpty()
+                    && i + 1 < step.size()
+                    && step.get(i + 1).did().equals(did)) {
+                who = String.join(" ", who, step.get(++i).actor());
+            }
+            words.append(before == null ? "" : !who.isEmpty() && who.equals(before) ? ", " : "; ")
+                    .append(who.isEmpty() || who.equals(before) ? "" : who + " ")
+                    .append(did);
+            before = who;
+        }
+        return words.toString();
+    }
+
+    private static List<Clause> clauses(TracedRun run, Violation violation) {
+        List<TracedRun.Timed> events = run.events();
         List<Clause> clauses = new ArrayList<>();
         Map<Integer, Clause> special = new TreeMap<>();
         RivalLeaders.of(events, violation).forEach(it -> special.putIfAbsent(it.number(), it));
         DurabilityTrace.of(events, violation).forEach(it -> special.putIfAbsent(it.number(), it));
         LostMessages.of(events, violation).forEach(it -> special.putIfAbsent(it.number(), it));
+        List<Topic> topics = Topic.of(violation);
+        // Only the events without a past tense are quoted.
+        Predicate<Timed> isOnTopic = it -> it.atNanos() > 0
+                && concerns(violation.violated().story(), it.event())
+                && !(it.event() instanceof MessageEvent)
+                && topics.stream()
+                        .anyMatch(
+                                topic -> topic.lines.matcher(quote(it.event())).find())
+                && EventFormatter.of(it, 0) == null;
+        Evidence.last(run, isOnTopic, QUOTES_MAX)
+                .forEach((i, it) -> special.putIfAbsent(
+                        i,
+                        new Clause(
+                                it.atNanos(),
+                                it.event(),
+                                Sentence.of("logged “", quote(it.event()), "”"),
+                                i,
+                                Clause.TURN + 20)));
         TreeMap<Integer, Long> committed = new TreeMap<>();
         IrrelevantEvents innocent = new IrrelevantEvents(events, violation);
         long healedAt = -1;
@@ -145,6 +204,18 @@ public final class Story {
             }
         }
         return clauses;
+    }
+
+    /** Whether the event is at a node that the sentence names, or at any node if it names none. */
+    private static boolean concerns(Sentence sentence, RunEvent event) {
+        return event instanceof NodeEvent at
+                && (sentence.names().contains(Sentence.node(at.node()).ref())
+                        || sentence.names().stream().noneMatch(it -> it.kind() == Kind.NODE));
+    }
+
+    /** The line of an event, without the methods in brackets. */
+    private static String quote(RunEvent event) {
+        return Stacks.oneLine(event.line()).replaceFirst(" \\[\\w+\\.[^\\[]*]$", "");
     }
 
     /**

@@ -56,12 +56,17 @@ const panels = (() => {
 
   /* ---- nodes and logs ---- */
 
-  function columns(state) {
-    let high = 0;
-    for (let n = 1; n <= model.nodes; n++) high = Math.max(high, state[n].last);
-    const list = [];
-    for (let i = Math.max(1, high - COLUMNS + 1); i <= high; i++) list.push(i);
-    return list;
+  /* Begins just before the index that the failure names, or else the first conflict: later columns need scrolling. */
+  function columns(state, e) {
+    const all = state.slice(1), named = e && e === model.failure && model.data.namedIndexes[0] || 0;
+    const high = Math.max(named, ...all.map(n => n.last));
+    const focus = named || Math.min(...all.map(n => [...n.log.keys()].find(i => isSplit(state, i)) ?? Infinity));
+    const low = Math.max(1, focus > high ? high - COLUMNS + 1 : Math.min(focus - 3, high - 7));
+    return Array.from({ length: Math.min(COLUMNS, high - low + 1) }, (_, i) => low + i);
+  }
+
+  function isSplit(state, i) {
+    return new Set(state.slice(1).map(n => n.log.has(i) ? n.log.get(i).term : n.covered.get(i)).filter(term => term !== undefined)).size > 1;
   }
 
   function cell(n, before, index, split, wide) {
@@ -86,7 +91,7 @@ const panels = (() => {
 
   function nodes(e) {
     const state = model.stateAt(e ? e.id : -1), before = model.stateAt(e ? e.id - 1 : -1);
-    const list = columns(state), wide = list.length <= 8;
+    const list = columns(state, e), wide = list.length <= 8;
     const table = $('nodes');
     table.textContent = '';
     const head = make('tr');
@@ -95,7 +100,6 @@ const panels = (() => {
     const top = make('thead'); top.append(head); table.append(top);
     const body = make('tbody');
     const newest = state.reduce((best, n) => n && n.membersOf >= best.membersOf && n.members ? n : best, { membersOf: 0, members: '' });
-    const term = (n, i) => n.log.has(i) ? n.log.get(i).term : n.covered.get(i);
     for (let id = 1; id <= model.nodes; id++) {
       const n = state[id], b = before[id], row = make('tr', null, { class: n.up ? '' : 'down' });
       row.append(make('th', 'n' + id, { scope: 'row' }));
@@ -111,11 +115,7 @@ const panels = (() => {
       put(vote(n), vote(b));
       put(n.commit, b.commit); put(n.applied, b.applied);
       put(model.onDisk(n), model.onDisk(b));
-      for (const i of list) {
-        const terms = new Set();
-        for (let other = 1; other <= model.nodes; other++) { const one = term(state[other], i); if (one !== undefined) terms.add(one); }
-        row.append(cell(n, b, i, terms.size > 1, wide));
-      }
+      for (const i of list) row.append(cell(n, b, i, isSplit(state, i), wide));
       body.append(row);
     }
     table.append(body);

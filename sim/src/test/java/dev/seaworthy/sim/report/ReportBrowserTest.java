@@ -23,7 +23,9 @@ import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.ProtocolEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.StoredEntry;
+import dev.seaworthy.sim.event.Violated;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -262,6 +264,23 @@ class ReportBrowserTest {
                     "voter; voter, joining; voter, leaving; learner; not a member",
                     browser.evaluate("[1, 2, 3, 4, 5].map(n => model.standing(n, " + members + ")).join('; ')"));
             assertEquals(List.of(), browser.complaints());
+        }
+    }
+
+    @Test
+    void tableOfLogsBeginsJustBeforeTheConflict() throws Exception {
+        for (Sentence story : List.of(Sentence.of("the logs differ"), Sentence.of(Sentence.index(20), " differs"))) {
+            RunRecorder recorder = new RunRecorder(null);
+            for (int node = 1; node <= 2; node++) {
+                recorder.event(1, started(node, 2, 0));
+                for (int index = 1; index <= 60; index++) {
+                    recorder.event(1, batch(node, index, 0, new StoredEntry(index, index < 20 ? 1 : node, "put")));
+                }
+            }
+            Violation violation = new Violation(new Violated("LogMatching", "", story, null), 9);
+            try (Browser browser = open(Reports.told(recorder, violation), false)) {
+                assertEquals("17", browser.evaluate("document.querySelector('#nodes th.index').textContent"));
+            }
         }
     }
 

@@ -128,19 +128,20 @@ class RunRecorderTest {
     }
 
     @Test
-    void verdictIsOrderedAfterItsInstantAndCausedByTheNextReportedEvent() {
+    void verdictIsOrderedAfterItsInstantAndCausedByAnEarlierEventOfItsNode() {
         RunRecorder recorder = new RunRecorder(null);
         recorder.event(4, received(request(MessageType.TIMEOUT_NOW, 2, 1, 1)));
+        recorder.event(4, synced(2, 1));
         recorder.event(4, new Violated("Transfer", "", Sentence.of("n1 took over"), null));
         recorder.event(4, role(1, "CANDIDATE", 2));
         recorder.event(4, new ProtocolEvent.HardStateSaved(1, 2, null, 0, false, 1));
         Recording recording = recorder.recording();
         List<Event> events = recording.events();
-        assertEquals(Kind.BROKEN, events.get(3).kind());
-        assertEquals(List.of(1), events.get(3).causes());
-        assertEquals(List.of(0, 3, 1, 2), recording.numbers());
+        assertEquals(Kind.BROKEN, events.get(4).kind());
+        assertEquals(List.of(0), events.get(4).causes());
+        assertEquals(List.of(0, 1, 4, 2, 3), recording.numbers());
         recorder.event(5, committed(1, 1));
-        assertEquals(Kind.COMMIT, recorder.recording().events().get(4).kind(), "and before what comes later");
+        assertEquals(Kind.COMMIT, recorder.recording().events().get(5).kind(), "and before what comes later");
     }
 
     @Test

@@ -16,6 +16,7 @@ import static dev.seaworthy.sim.event.TestEvents.started;
 import static dev.seaworthy.sim.event.TestEvents.synced;
 import static dev.seaworthy.sim.event.TestEvents.voters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.sim.ScenarioRun;
@@ -39,6 +40,9 @@ import org.junit.jupiter.api.Test;
 class StoryTest {
     private static final Violation TWO_LEADERS =
             violation("ElectionSafety", node(3), " became leader of ", term(4), ", which ", node(1), " already led");
+
+    private static final Violation OF_LOG = violation("LogMatching", "the logs differ");
+    private static final Violation OF_READ = violation("ReadIndex", "a read is stale");
 
     private final List<TracedRun.Timed> events = new ArrayList<>();
 
@@ -69,14 +73,17 @@ class StoryTest {
         at(21, new FaultEvent.Begun(fault(4, "loss", "", 0)));
         at(50, started(2, 3, 0));
         at(60, sent(reply(MessageType.REQUEST_VOTE_REPLY, 2, 3, 4, true, 0)));
-        assertEquals(
-                "At 10.0 ms n1 campaigned in term 4; at 12.0 ms n2 granted its vote to n1 in term 4, at"
-                        + " 13.0 ms crashed and lost 1 of 2 unsynced writes; at 14.0 ms n1 became leader of term"
-                        + " 4; at 20.0 ms n1 was cut off by a partition; at 21.0 ms message loss began; at 50.0 ms n2"
-                        + " restarted in term 3 with entries up to 0, at 60.0 ms granted its vote to n3 in term 4."
-                        + " Then, at 90.0 ms, ElectionSafety was violated: n3 became leader of term 4, which n1"
-                        + " already led.",
-                story(TWO_LEADERS));
+        assertEquals("""
+                What led to it:
+                     10.0 ms  n1 campaigned in term 4
+                     12.0 ms  n2 granted its vote to n1 in term 4
+                     13.0 ms  n2 crashed and lost 1 of 2 unsynced writes
+                     14.0 ms  n1 became leader of term 4
+                     20.0 ms  n1 was cut off by a partition
+                     21.0 ms  message loss began
+                     50.0 ms  n2 restarted in term 3 with entries up to 0
+                     60.0 ms  n2 granted its vote to n3 in term 4
+                Then, at 90.0 ms, ElectionSafety was violated: n3 became leader of term 4, which n1 already led.""", story(TWO_LEADERS));
     }
 
     @Test
@@ -90,13 +97,14 @@ class StoryTest {
         at(40, appended(1, 2, 3, 5));
         at(50, new FaultEvent.Healed());
         at(60, sent(reply(MessageType.REQUEST_VOTE_REPLY, 3, 1, 2, false, 0), "the log is behind"));
-        assertEquals(
-                "At 10.0 ms n1 became leader of term 1, at 11.0 ms appended entry 1; at 30.0 ms n2"
-                        + " became leader of term 2, at 31.0 ms wrote entry 2 of term 2; at 40.0 ms n1 wrote entry"
-                        + " 2 of term 1, different from n2's of term 2; at 60.0 ms n3 refused n1 its vote in term"
-                        + " 2: the log is behind. Then, at 90.0 ms, ElectionSafety was violated: n3 became leader"
-                        + " of term 4, which n1 already led.",
-                story(TWO_LEADERS));
+        assertEquals("""
+                What led to it:
+                     10.0 ms  n1 became leader of term 1
+                     30.0 ms  n2 became leader of term 2
+                     31.0 ms  n2 wrote entry 2 of term 2
+                     40.0 ms  n1 wrote entry 2 of term 1, different from n2's of term 2
+                     60.0 ms  n3 refused n1 its vote in term 2: the log is behind
+                Then, at 90.0 ms, ElectionSafety was violated: n3 became leader of term 4, which n1 already led.""", story(TWO_LEADERS));
     }
 
     @Test
@@ -126,15 +134,17 @@ class StoryTest {
                                 false,
                                 "n1",
                                 "; this is not a quorum")));
-        assertEquals(
-                "At 4.0 ms n1 became leader of term 1, at 5.0 ms committed up to entry 1, stored"
-                        + " by n1 n3 of the voters n1 n2 n3 (configuration of entry 1), at 6.0 ms"
-                        + " appended entry 2 in write io 3; at 7.0 ms n2 appended entry 2 in write io 8, at 9.0 ms"
-                        + " synced write io 8, which put entry 2 on its disk; at 10.0 ms n1 committed up to entry"
-                        + " 2 though only n2 of the voters n2 n3 had it, 2 were needed (configuration of entry 2);"
-                        + " n1 had it too but did not vote in that configuration; this is not a quorum. Then, at"
-                        + " 90.0 ms, DurableOnQuorum was violated: " + violation.story() + ".",
-                story(violation));
+        assertEquals("""
+                What led to it:
+                      4.0 ms  n1 became leader of term 1
+                      5.0 ms  n1 committed up to entry 1, stored by n1 n3 of the voters n1 n2 n3 (configuration of entry 1)
+                      6.0 ms  n1 appended entry 2 in write io 3
+                      7.0 ms  n2 appended entry 2 in write io 8
+                      9.0 ms  n2 synced write io 8, which put entry 2 on its disk
+                     10.0 ms  n1 committed up to entry 2 though only n2 of the voters n2 n3 had it, 2 were needed \
+                (configuration of entry 2); n1 had it too but did not vote in that configuration; this is not a quorum
+                Then, at 90.0 ms, DurableOnQuorum was violated: the committed entry of index 2, term 1 was on no disk \
+                but n2's.""", story(violation));
     }
 
     @Test
@@ -158,12 +168,12 @@ class StoryTest {
         at(9, routed(1, 2, 3, -1));
         at(10, sent(entries(1, 2, 0, 0)));
         at(10, routed(1, 2, 4, -1));
-        assertEquals(
-                "At 4.0 ms n1 became leader of term 1, at 6.0 ms committed up to entry 2, stored"
-                        + " by n1 n2 of the voters n1 n2 (configuration of entry 1), at 9.0 ms sent n2"
-                        + " entry 5, which was lost. Then, at 900.0 ms, Liveness was violated: c1 has waited 13584"
-                        + " ms.",
-                story(new Violation("Liveness", "c1 has waited 13584 ms", 900_000_000)));
+        assertEquals("""
+                What led to it:
+                      4.0 ms  n1 became leader of term 1
+                      6.0 ms  n1 committed up to entry 2, stored by n1 n2 of the voters n1 n2 (configuration of entry 1)
+                      9.0 ms  n1 sent n2 entry 5, which was lost
+                Then, at 900.0 ms, Liveness was violated: c1 has waited 13584 ms.""", story(new Violation("Liveness", "c1 has waited 13584 ms", 900_000_000)));
     }
 
     @Test
@@ -174,13 +184,14 @@ class StoryTest {
         at(8, new MachineEvent.Killed(2, 0));
         at(9, new FaultEvent.Healed());
         at(9, new MachineEvent.Killed(3, 0));
-        assertEquals(
-                "At 5.0 ms n1 crashed and lost some or all of 171 unsynced bytes of snapshots, at 6.0 ms"
-                        + " suffered bit rot in the snapshot, at 7.0 ms refused to start: the snapshot is damaged;"
-                        + " at 8.0 ms n2 was killed; at 9.0 ms the cluster was healed; at 9.0 ms n3 was stopped to"
-                        + " finish its upgrade as part of the heal. Then, at 90.0 ms, Recovery was violated: n1"
-                        + " cannot start.",
-                story(new Violation("Recovery", "n1 cannot start", 90_000_000)));
+        assertEquals("""
+                What led to it:
+                      5.0 ms  n1 crashed and lost some or all of 171 unsynced bytes of snapshots
+                      6.0 ms  n1 suffered bit rot in the snapshot
+                      7.0 ms  n1 refused to start: the snapshot is damaged
+                      8.0 ms  n2 was killed
+                      9.0 ms  the cluster was healed; n3 was stopped to finish its upgrade as part of the heal
+                Then, at 90.0 ms, Recovery was violated: n1 cannot start.""", story(new Violation("Recovery", "n1 cannot start", 90_000_000)));
     }
 
     @Test
@@ -197,14 +208,18 @@ class StoryTest {
         at(8, held(reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 3, true, 7), 4));
         at(9, held(reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 3, true, 7), 4));
         at(10, synced(2, 4));
-        assertEquals(
-                "At 1.0 ms n2 committed up to entry 3, at 2.0 ms crashed, at 3.0 ms restarted in term 1"
-                        + " with entries up to 4, no longer knowing that entries up to 3 were committed, at 4.0 ms"
-                        + " appended entry 7 in write io 2, at 6.0 ms removed its entries from 7 on, at 7.0 ms"
-                        + " appended entry 7 in write io 6, at 8.0 ms held its acknowledgment of entry 7 to n3"
-                        + " until write io 4 was synced, although write io 6 contains that entry. Then, at 90.0"
-                        + " ms, PersistBeforeSend was violated: " + violation.story() + ".",
-                story(violation));
+        assertEquals("""
+                What led to it:
+                      1.0 ms  n2 committed up to entry 3
+                      2.0 ms  n2 crashed
+                      3.0 ms  n2 restarted in term 1 with entries up to 4, no longer knowing that entries up to 3 \
+                were committed
+                      4.0 ms  n2 appended entry 7 in write io 2
+                      6.0 ms  n2 removed its entries from 7 on
+                      7.0 ms  n2 appended entry 7 in write io 6
+                      8.0 ms  n2 held its acknowledgment of entry 7 to n3 until write io 4 was synced, although \
+                write io 6 contains that entry
+                Then, at 90.0 ms, PersistBeforeSend was violated: n2 acknowledged index 7 while its disk held nothing.""", story(violation));
     }
 
     @Test
@@ -213,11 +228,13 @@ class StoryTest {
         QuorumCount alone = TestEvents.count(QuorumCount.Of.ACKNOWLEDGEMENTS, "n1", "n1", true);
         at(20, new ProtocolEvent.ReadConfirmed(1, 3, 0, false, alone));
         at(30, new ProtocolEvent.ReadConfirmed(2, 4, 7, false, null));
-        assertEquals(
-                "At 10.0 ms n1 adopted the configuration of entry 5, voters n1 n2 (before: voters n1 n2"
-                        + " n3), at 20.0 ms confirmed a read of the initial state; at 30.0 ms n2 confirmed a read"
-                        + " at index 7. Then, at 90.0 ms, ElectionSafety was violated: " + TWO_LEADERS.story() + ".",
-                story(TWO_LEADERS));
+        assertEquals("""
+                What led to it:
+                     10.0 ms  n1 adopted the configuration of entry 5, voters n1 n2 (before: voters n1 n2 n3)
+                     20.0 ms  n1 confirmed a read of the initial state
+                     30.0 ms  n2 confirmed a read at index 7
+                Then, at 90.0 ms, ReadIndex was violated: a read is stale.""", story(OF_READ));
+        assertFalse(story(OF_LOG).contains("confirmed a read"));
     }
 
     @Test
@@ -228,12 +245,13 @@ class StoryTest {
         at(12, refusal);
         at(13, committed(2, 4));
         at(14, refusal);
-        String told = "told n3 that it would not vote for it in term 3: it hears from its leader n1";
-        assertEquals(
-                "At 10.0 ms n2 " + told + "; at 11.0 ms n1 committed up to entry 4; at 13.0 ms n2 committed up to entry"
-                        + " 4, at 14.0 ms " + told + ". Then, at 90.0 ms, ElectionSafety was violated: "
-                        + TWO_LEADERS.story() + ".",
-                story(TWO_LEADERS));
+        assertEquals("""
+                What led to it:
+                     10.0 ms  n2 told n3 that it would not vote for it in term 3: it hears from its leader n1
+                     11.0 ms  n1 committed up to entry 4
+                     13.0 ms  n2 committed up to entry 4
+                     14.0 ms  n2 told n3 that it would not vote for it in term 3: it hears from its leader n1
+                Then, at 90.0 ms, LogMatching was violated: the logs differ.""", story(OF_LOG));
     }
 
     @Test
@@ -245,7 +263,7 @@ class StoryTest {
         for (int i = 62; i <= 80; i++) {
             at(i, committed(5, 100 + i));
         }
-        String story = story(TWO_LEADERS);
+        String story = story(violation("LogMatching", node(1), " has another entry of ", term(4)));
         assertTrue(story.contains("n1 became leader of term 4"), story);
         assertTrue(story.length() < 1_200, story);
     }
