@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
@@ -12,6 +13,7 @@ import dev.seaworthy.sim.group.served.AttemptMonitor;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
+import java.util.Arrays;
 
 /** Observes one attempt at one process, and informs the oracles of its group. */
 final class CallMonitor implements AttemptMonitor {
@@ -36,6 +38,9 @@ final class CallMonitor implements AttemptMonitor {
     private long committedIndex;
     private ReadOutcome.Answered answered;
     private boolean timed;
+
+    /** The answer to a command of a session; null until there is one. */
+    private byte[] submitted;
 
     CallMonitor(HostCluster cluster, int node, GroupGhost group, ClientOperation operation, long minIndex) {
         this.cluster = cluster;
@@ -108,6 +113,9 @@ final class CallMonitor implements AttemptMonitor {
         if (reply instanceof GroupReply.Failed<?> failed && failed.failure() != GroupReply.Failure.UNKNOWN) {
             onGivenUp();
         }
+        if (reply instanceof GroupReply.Done<?> done && done.value() instanceof Submitted answer) {
+            submitted = answer.result();
+        }
         time(reply);
     }
 
@@ -136,6 +144,10 @@ final class CallMonitor implements AttemptMonitor {
     /** The index that an answer reflects, if this attempt may have given it; otherwise 0. */
     @SuppressWarnings("ReferenceEquality") // the client's core passes the array on
     long indexOfAnswer(byte[] result) {
-        return answered != null && answered.result() == result ? answered.appliedIndex() : committedIndex;
+        if (answered != null && answered.result() == result) {
+            return answered.appliedIndex();
+        }
+        // A restored group and its lost replicas may both execute a command.
+        return !group.hasSessions || Arrays.equals(submitted, result) ? committedIndex : 0;
     }
 }

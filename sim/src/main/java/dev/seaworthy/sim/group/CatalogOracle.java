@@ -94,6 +94,11 @@ final class CatalogOracle implements CatalogChange.Monitor {
         fences.add(new Fence(nodeId, groupId, fencedVersion));
     }
 
+    /** A recovered catalog skips the versions that the lost hosts may have used. */
+    void onRecovered() {
+        version += 1L << 32;
+    }
+
     SortedSet<Long> deleted() {
         return deleted;
     }

@@ -83,7 +83,7 @@ final class GroupBackupOracle {
         checkDamaged(backup, onDisk);
         requireRejection("of a database, as a state in memory", backup, this::loadInMemory);
         SnapshotView inMemory =
-                new ApplicationStateMachine(new DrillOracle.Values(), ApplicationLimits.DEFAULT).snapshot();
+                new ApplicationStateMachine(cluster.subject.stateMachine(), ApplicationLimits.DEFAULT).snapshot();
         requireRejection(
                 "of a state in memory, as a database",
                 write(group, captured.head(), withoutDatabase(inMemory, content), oracle),
@@ -107,7 +107,7 @@ final class GroupBackupOracle {
     }
 
     private void loadInMemory(InputStream backup) throws IOException {
-        loader.inMemory(backup, new DrillOracle.Values());
+        loader.inMemory(backup, cluster.subject.stateMachine());
     }
 
     /** Checks that the backup of a group in memory is rejected if it is damaged, and as that of a catalog. */

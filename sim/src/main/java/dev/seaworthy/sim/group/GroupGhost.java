@@ -147,6 +147,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         DrawSequence draws = world.draws(RandomStream.DATABASE, id, 0);
         hasSessions = code != null
                 || draws.percent(30)
+                || cluster.isInDisaster
                 || cluster.hasStep(HostStep.Kind.LOSE_HOSTS, groupId -> groupId == id);
         limits = code == null && draws.percent(SMALL_TABLE_PERCENT)
                 ? smallSessionTable(draws)
@@ -216,6 +217,11 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     GroupGhost generationOf(ReplicaId replica) {
         return replica.member().diskId() >= firstReplicaId ? this : previous.generationOf(replica);
+    }
+
+    /** Whether hosts can save it, and the oracles can follow its restore. */
+    boolean isRestorable() {
+        return hasSessions && reference == null;
     }
 
     /** The group is restored, and its state must be that of this log. */

@@ -70,6 +70,7 @@ final class GroupOperator {
     private List<GroupPlacement> listed = List.of();
 
     private boolean listing;
+    private boolean isSuspended;
 
     /** Whether the last list showed work to do, or the wanted hosts have changed since. */
     private boolean unfinished;
@@ -118,7 +119,7 @@ final class GroupOperator {
 
     /** Two operators add or remove a member at once. With a fragile host, not every placement would be safe. */
     void changeMembers(long groupId, DrawSequence draws) {
-        for (int left = world.scenario().hosts().fragileHost() == 0 ? 2 : 0; left > 0; left--) {
+        for (int left = fragileHost() == 0 ? 2 : 0; left > 0; left--) {
             Verb verb = draws.percent(50) ? Verb.ADD_MEMBER : Verb.REMOVE_MEMBER;
             CatalogChange change = new CatalogChange(verb, groupId, List.of(draws.oneOf(List.copyOf(wanted))));
             submit(change, anyHost(), DEADLINE_TIMEOUTS, outcome -> {});
@@ -140,9 +141,12 @@ final class GroupOperator {
         return List.copyOf(chosen);
     }
 
+    private int fragileHost() {
+        return cluster.isInDisaster ? 0 : world.scenario().hosts().fragileHost();
+    }
+
     private boolean survivesLoss(Collection<Long> nodeIds) {
-        return nodeIds.size() >= SAFE_REPLICAS
-                || !nodeIds.contains((long) world.scenario().hosts().fragileHost());
+        return nodeIds.size() >= SAFE_REPLICAS || !nodeIds.contains((long) fragileHost());
     }
 
     private void submit(CatalogChange change, SimHost via, int timeouts, Consumer<RequestOutcome> then) {
@@ -209,13 +213,24 @@ final class GroupOperator {
     }
 
     void removeHost(SimHost host) {
-        if (wanted.size() > SAFE_REPLICAS && host.id != world.scenario().hosts().fragileHost()) {
+        if (wanted.size() > SAFE_REPLICAS && host.id != fragileHost()) {
             unfinished |= wanted.remove((long) host.id);
         }
     }
 
+    /** Makes no repairs while a procedure runs, and then gives up the hosts that it has fenced. */
+    void suspendDuring(Runnable procedure) {
+        isSuspended = true;
+        procedure.run();
+        isSuspended = false;
+        unfinished |= wanted.removeIf(node -> cluster.host(node).isFenced);
+    }
+
     /** Looks at the cluster, and takes the next step of every repair. Returns whether none is needed. */
     boolean inspect() {
+        if (isSuspended) {
+            return false;
+        }
         if (world.now() >= world.scenario().healNanos()) {
             cluster.hosts.forEach(this::restartIfHalted);
         }
@@ -229,16 +244,14 @@ final class GroupOperator {
             long askedNanos = world.now();
             calls.listAll(reports.leader(GroupCatalog.GROUP_ID), list -> {
                 listing = false;
-                list.ifPresent(it -> onListed(it, askedNanos));
+                list.filter(it -> !isSuspended).ifPresent(it -> onListed(it, askedNanos));
             });
         }
         return !hasWork;
     }
 
     private void onListed(Placements list, long askedNanos) {
-        if (cluster.drill.hasBegun()) {
-            return;
-        }
+
         listed = list.groups();
         unfinished = !hosts.onListed(list, askedNanos);
         List<ReplicaId> lost = cluster.hosts.stream()
@@ -290,10 +303,9 @@ final class GroupOperator {
             return true;
         }
         if (target.isEmpty() || !survivesLoss(target)) {
-            target.remove((long) world.scenario().hosts().fragileHost());
-            target.add(repairs.oneOf(wanted.stream()
-                    .filter(node -> node != world.scenario().hosts().fragileHost())
-                    .toList()));
+            target.remove((long) fragileHost());
+            target.add(repairs.oneOf(
+                    wanted.stream().filter(node -> node != fragileHost()).toList()));
         }
         if (world.now() >= nextRepairNanos.getOrDefault(group.groupId(), 0L)) {
             nextRepairNanos.put(group.groupId(), Long.MAX_VALUE);

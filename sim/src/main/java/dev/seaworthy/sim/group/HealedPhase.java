@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /**
  * What hosts must do after the heal: come to rest without any request, answer a client in every group, come to rest
- * again, give a backup of a database, and ignore the removed hosts.
+ * again, give a backup of a database, do the same after a final {@link GroupDisaster}, and ignore the removed hosts.
  */
 final class HealedPhase {
 
@@ -38,24 +38,33 @@ final class HealedPhase {
 
     /** Lets the operator look for repairs, now and periodically. */
     void inspect() {
-        if (cluster.drill.hasBegun()) {
-            return;
-        }
+
         new RemovedHostOracle(world, cluster).checkRemovalRule();
         repaired = operator.inspect();
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }
 
     void onHealed() {
-        Runnable last = () ->
-                new RemovedHostOracle(world, cluster).check(1, () -> cluster.drill.runIfPlanned(() -> finished = true));
+        awaitService(() -> new GroupBackupOracle(cluster)
+                .checkDatabase(() -> world.after(world.scenario().hosts().restNanos(), this::finish)));
+    }
+
+    private void finish() {
+        Runnable last = () -> new RemovedHostOracle(world, cluster).check(1, () -> finished = true);
+        if (steps.disaster == null) {
+            last.run();
+        } else {
+            world.runBlocking(() -> {
+                new GroupDisaster(cluster, operator, steps, steps.disaster).loseAny();
+                awaitService(last);
+            });
+        }
+    }
+
+    private void awaitService(Runnable then) {
         awaitRest(world.now(), () -> {
             callEveryGroup();
-            awaitRest(
-                    world.now(),
-                    () -> new GroupBackupOracle(cluster)
-                            .checkDatabase(
-                                    () -> world.after(world.scenario().hosts().restNanos(), last)));
+            awaitRest(world.now(), then);
         });
     }
 

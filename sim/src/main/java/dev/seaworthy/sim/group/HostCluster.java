@@ -63,12 +63,14 @@ public final class HostCluster implements Cluster, ServedHosts {
     final CatalogOracle catalog;
     final TimingOracle timing;
     final ClientNetwork clients;
-    final DisasterDrill drill;
 
     /** The instance of the client library that callers of all groups share. */
     final SimGroupClient sharedClient;
 
     final World world;
+    /** Whether the final disaster has begun. No further fault of the scenario follows. */
+    boolean isInDisaster;
+
     private final Scenario scenario;
     private final StepRunner steps;
     private final HealedPhase healed;
@@ -88,7 +90,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         if (!subject.probes().equals(ReplicaProbe.class) && !(subject instanceof StoreSubject)) {
             world.probes().declare(subject.probes());
         }
-        drill = new DisasterDrill(this);
+
         catalog = new CatalogOracle(this);
         timing = new TimingOracle(world, this);
         Configuration founders = world.initialConfiguration();
@@ -122,9 +124,7 @@ public final class HostCluster implements Cluster, ServedHosts {
     }
 
     private void checkPeriodically(ProbeMonitor probes) {
-        if (drill.hasBegun()) {
-            return;
-        }
+
         liveGroups().forEach(group -> group.service.check());
         probes.check();
         world.checkAfter(world.timeoutNanos() / 2 + 1, () -> checkPeriodically(probes));
@@ -227,7 +227,7 @@ public final class HostCluster implements Cluster, ServedHosts {
 
     @Override
     public void close() {
-        drill.close();
+
         hosts.forEach(host -> host.applications.close());
         groups.values().stream()
                 .flatMap(GroupGhost::generations)

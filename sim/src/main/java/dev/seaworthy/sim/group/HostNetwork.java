@@ -46,7 +46,7 @@ final class HostNetwork implements BundleTransport {
         links.computeIfAbsent(
                         (int) to.nodeId(), peer -> new SimLink(world, from, peer, bundle -> transmit(peer, bundle)))
                 .send(queue ->
-                        queue.add(items, cluster.drill.runsOldRelease(from) ? withoutCapabilities(bundler) : bundler));
+                        queue.add(items, cluster.host(from).runsOldRelease ? withoutCapabilities(bundler) : bundler));
     }
 
     private static Bundler withoutCapabilities(Bundler bundler) {

@@ -18,7 +18,6 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.server.group.RunningApplications;
-import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
@@ -99,7 +98,7 @@ final class HostProcess implements HostObserver {
         applications = new RunningApplications(
                 cluster.answerBytesMax(),
                 cluster.eventBytesMax(),
-                groupId -> cluster.drill.hasBegun() ? new ServerObserver() {} : replicas.get(groupId),
+                replicas::get,
                 world.machine(machine.id).clock()::epochMillis,
                 (groupId, tasks) -> evaluation.portsOf(
                         groupId,
@@ -119,11 +118,9 @@ final class HostProcess implements HostObserver {
         host = new GroupHost(
                 machine.member(),
                 world.draws().bits(RandomStream.CORE, machine.id, number, 0),
-                cluster.drill.hasBegun() ? cluster.drill.options() : cluster.spec.options(),
+                cluster.spec.options(),
                 digests,
-                cluster.drill.hasBegun()
-                        ? cluster.drill.oracle.ports(this, storage)
-                        : new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
+                new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
         Oracles catalog = cluster.catalogGroup.oracles;
         port = new ClientPort(
                 cluster.clients,
@@ -244,10 +241,7 @@ final class HostProcess implements HostObserver {
 
     private void onFailure(String failure) {
         machine.trace("halts: " + failure);
-        if (cluster.drill.hasBegun()) {
-            cluster.drill.onHalted(machine, failure);
-            return;
-        }
+
         ReplicaMonitor catalog = replicas.get(GroupCatalog.GROUP_ID);
         boolean catalogHalted = catalog != null && catalog.hasHalted();
         if (host.failureCode() == HaltCode.REMOVED) {
@@ -267,7 +261,9 @@ final class HostProcess implements HostObserver {
         if (catalogHalted && machine.lifeCycle.isDamaged(catalog.id)) {
             machine.replaceDisk();
         }
-        machine.startAfter(machine.draws.logUniform(RUN_NANOS, 2 * world.timeoutNanos()));
+        if (!machine.isFenced) {
+            machine.startAfter(machine.draws.logUniform(RUN_NANOS, 2 * world.timeoutNanos()));
+        }
     }
 
     private static boolean isInjected(String evidence) {
@@ -309,12 +305,18 @@ final class HostProcess implements HostObserver {
         machine.lifeCycle.onOpening(stored);
         ReplicaMonitor replica = new ReplicaMonitor(cluster, this, stored.id());
         replicas.put(groupId, replica);
-        return stored.restored() == null ? ReplicaObserver.NONE : replica.onOpening(stored.restored());
+        return stored.restored() == null || !isJudged(stored.id())
+                ? ReplicaObserver.NONE
+                : replica.onOpening(stored.restored());
     }
 
     @Override
     public TurnObserver observeTurns(ReplicaId id) {
-        return replicas.get(id.groupId()).turns;
+        return isJudged(id) ? replicas.get(id.groupId()).turns : new TurnObserver() {};
+    }
+
+    private boolean isJudged(ReplicaId id) {
+        return !machine.isFenced || id.groupId() != GroupCatalog.GROUP_ID;
     }
 
     @Override
@@ -349,7 +351,7 @@ final class HostProcess implements HostObserver {
         world.emit(() -> MachineEvent.ApplicationStep.ofProbe(machine.id, probe));
     }
 
-    void traceOpening(HostStorage.Stored stored) {
+    private void traceOpening(HostStorage.Stored stored) {
         long groupId = stored.id().groupId();
         cluster.trace(
                 machine.id,

@@ -106,7 +106,7 @@ final class LifeCycleOracle {
     @SuppressWarnings("ReferenceEquality") // the disk never modifies an array in place
     void onDiskChanged() {
         byte[] record = disk.keys.durableValue(SharedDisk.HOST_RECORD);
-        if (record != hostRecord && !cluster.drill.hasBegun()) {
+        if (record != hostRecord) {
             hostRecord = record;
             List<StoredReplica> before = present;
             present = disk.registered();

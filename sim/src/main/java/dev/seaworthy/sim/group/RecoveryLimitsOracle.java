@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Makes the calls of a {@link DisasterDrill} that are invalid or exceed a host's limits, and checks that they are
+ * Makes the calls of a {@link GroupDisaster} that are invalid or exceed a host's limits, and checks that they are
  * refused.
  */
 record RecoveryLimitsOracle(World world) {
@@ -101,6 +101,6 @@ record RecoveryLimitsOracle(World world) {
     }
 
     private void report(SimHost host, String what) {
-        world.report(DrillOracle.DISASTER, "LIMIT_NOT_ENFORCED", Sentence.node(host.id), what);
+        world.report(DisasterOracle.DISASTER, "LIMIT_NOT_ENFORCED", Sentence.node(host.id), what);
     }
 }

@@ -104,8 +104,12 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
         turns = new TurnMonitor(this);
         triggers = new ProtocolTriggers(event -> world.faults().onEvent(event, node));
         if (group.isCatalog()) {
-            state = () -> new StateDigest(0, placements().hashCode());
+            state = () -> digestOf(placements());
         }
+    }
+
+    static StateDigest digestOf(List<GroupPlacement> catalog) {
+        return new StateDigest(0, catalog.hashCode());
     }
 
     private List<GroupPlacement> placements() {

@@ -43,6 +43,12 @@ final class SimHost implements Node {
     /** Whether its processes run the state machine from which the run upgrades. */
     boolean runsPreviousCode;
 
+    /** Whether it runs release 0.3.0, as far as its bundles show. */
+    boolean runsOldRelease;
+
+    /** Whether a recovery of the catalog has excluded it. Its replica of the former catalog is not judged. */
+    boolean isFenced;
+
     /** Keeps it from starting. */
     boolean isLost;
 
@@ -110,15 +116,6 @@ final class SimHost implements Node {
         commissioned = true;
         world.disturbances().begin(id);
         start();
-    }
-
-    /** Makes the machine a founder of a new cluster, with an empty disk. It stays down. */
-    void reinstall(Member member, Configuration founders) {
-        terminate();
-        if (inService) {
-            decommission();
-        }
-        format(member, founders);
     }
 
     void decommission() {

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.group.FairShare;
+import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -38,6 +39,9 @@ final class StepRunner {
     private final HostCluster cluster;
     private final GroupOperator operator;
 
+    /** The draws of the final disaster; null unless one is planned. */
+    DrawSequence disaster;
+
     private int clients;
     private boolean flooding;
     private boolean hasLostHosts;
@@ -73,13 +77,13 @@ final class StepRunner {
                         .make(step.groupId(), group != null && group.hasSessions, host.id, draws);
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ROLLING_RESTART -> RollingRestart.begin(world, new HostProcesses(world, cluster), draws);
-            case DISASTER -> cluster.drill.plan(draws);
+            case DISASTER -> disaster = cluster.subject instanceof StoreSubject ? draws : null;
             case LOSE_HOSTS -> {
                 if (!hasLostHosts && GroupDisaster.isPossible(cluster, group)) {
                     hasLostHosts = true;
                     clients++;
                     world.runBlocking(() -> {
-                        new GroupDisaster(cluster, group, draws).run(operator, this);
+                        new GroupDisaster(cluster, operator, this, draws).loseMinority(group);
                         clients--;
                     });
                 }

@@ -31,8 +31,8 @@
  *       leadership is reported too early, or its loss too late
  *   <li>RemovedHost: a removed host that starts again runs old replicas or causes an election, or a member halts as
  *       removed ({@code RemovedHostOracle})
- *   <li>Disaster: in a drill, a backup lacks an acknowledged write, a recovery lacks one that a survivor has applied, a
- *       later write is lost, an old one returns, an index is used twice, or a survivor halts ({@code DrillOracle})
+ *   <li>Disaster: a backup lacks a committed entry, a recovery lacks one that a survivor has applied, an index is used
+ *       twice, a limit is not enforced, or the operator's procedure never succeeds ({@code DisasterOracle})
  * </ul>
  */
 package dev.seaworthy.sim.group;

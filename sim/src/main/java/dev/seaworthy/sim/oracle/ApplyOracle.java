@@ -50,6 +50,11 @@ final class ApplyOracle {
         restoredIndexes[node] = 0;
     }
 
+    /** A recovery has replaced the committed entries from this index on. */
+    void forgetFrom(long index) {
+        firsts.keySet().removeIf(it -> it >= index);
+    }
+
     /** The index of the last entry that the node's state machine has applied. */
     long appliedIndex(int node) {
         return applied[node];

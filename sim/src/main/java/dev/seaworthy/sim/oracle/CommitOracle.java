@@ -157,6 +157,17 @@ final class CommitOracle {
         }
     }
 
+    /** A recovery commits the log that ends with this entry. Returns the first index that this changes. */
+    long replaceBy(int node, int entry) {
+        if (entry == at(tree.index(entry))) {
+            last = (int) tree.index(entry);
+            return last + 1L;
+        }
+        long firstIndex = replaceBy(node, tree.predecessor(entry));
+        commit(node, (int) tree.index(entry), entry);
+        return firstIndex;
+    }
+
     private void checkLaterLeaders(int index) {
         for (int node = 1; node < commitIndexes.length; node++) {
             long term = elections.leadingTerm(node);

@@ -8,6 +8,7 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.LongMap;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.QuorumConfiguration;
+import java.util.stream.LongStream;
 
 /**
  * Checks Election Safety (§5.2): at most one leader per term, ever. Also recounts the votes cast, to check that every
@@ -39,6 +40,11 @@ final class ElectionOracle {
 
     void crashed(int node) {
         leadingTerms[node] = 0;
+    }
+
+    /** A recovery uses this term and the later ones again. */
+    void forgetFrom(long term) {
+        LongStream.rangeClosed(term, newestLedTerm).forEach(it -> leaderOfTerm.put(it, 0));
     }
 
     /** Records the node's role. Returns whether it has just become leader. */

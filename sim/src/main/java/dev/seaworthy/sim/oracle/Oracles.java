@@ -2,6 +2,7 @@ package dev.seaworthy.sim.oracle;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
@@ -117,6 +118,29 @@ public final class Oracles {
         }
         ghost.tree().configure(id, committedConfiguration());
         applications.compare(node, ghost.tree().entry(id), null, state.high(), state.low());
+    }
+
+    /**
+     * A recovery has replaced the log of a stopped node by a snapshot with other members, and this state. Its former
+     * log is committed from now on. What only the lost members had is forgotten, and they must no longer be reported.
+     *
+     * @param last the end of the former log
+     */
+    public void onRecovered(int node, EntryId last, SnapshotMeta snapshot, StateDigest state) {
+        EntryTree tree = ghost.tree();
+        EntryId start = snapshot.last();
+        LogEntry entry = new LogEntry(start.index(), start.term(), EntryKind.NOOP, snapshot.timeNanos(), new byte[0]);
+        tree.forgetFrom(start.term());
+        elections.forgetFrom(start.term());
+        int id = tree.add(entry, tree.find(last.index(), last.term()));
+        long replacedIndex = commits.replaceBy(node, id);
+        applications.forgetFrom(replacedIndex);
+        snapshots.forgetFrom(replacedIndex);
+        applications.compare(node, entry, null, state.high(), state.low());
+        // Until the next leader commits, only this node has the log.
+        tree.configure(id, Configuration.ofVoters(List.of(ghost.disks().member(node))));
+        quorums.recovered(tree.electorate(id));
+        tree.configure(id, snapshot.configuration());
     }
 
     /** The machine's process has ended. */

@@ -57,6 +57,12 @@ final class QuorumOracle {
         truncatedFrom[node] = 0;
     }
 
+    /** A recovery has committed a log that only these members have. */
+    void recovered(QuorumConfiguration holders) {
+        decidedIn = holders;
+        decidedInTerm = 0;
+    }
+
     /** The node's in-memory log loses its entries from this index (inclusive) on; its disk will follow. */
     void truncated(int node, long fromIndex) {
         boolean pending = truncatedFrom[node] != 0;

@@ -64,6 +64,11 @@ final class SnapshotOracle {
         started(node, null);
     }
 
+    /** A recovery has replaced the committed entries from this index on. */
+    void forgetFrom(long index) {
+        firsts.keySet().removeIf(it -> it >= index);
+    }
+
     /** A snapshot that the node took itself is durable. */
     void saved(int node, SnapshotMeta snapshot) {
         long index = snapshot.last().index();

@@ -55,7 +55,10 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         INVALID_CALL,
         /** The operator restarts one host after the other, each when all are ready. */
         ROLLING_RESTART,
-        /** Whatever its time, the run ends with hosts that are lost, and an operator who restores and recovers. */
+        /**
+         * Whatever its time, any number of hosts are lost after the heal. The operator recovers the catalog and the
+         * groups.
+         */
         DISASTER,
         /**
          * A client subscribes to the events of the group. If that runs the store, each of its commands publishes one.

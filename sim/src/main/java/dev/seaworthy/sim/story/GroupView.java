@@ -62,7 +62,7 @@ public final class GroupView {
                         new MessageEvent.Routed(it.from(), it.to(), it.frame(), MessageEvent.Fate.LOST, -1, -1)));
             } else if (event instanceof MessageEvent.Routed it && queued.containsKey(it.frame())) {
                 int place = queued.get(it.frame()).removeLast();
-                // A drill may repeat a message, and reports no queuing.
+                // The catalog of a fenced host may repeat a message, and reports no queuing.
                 queued.computeIfPresent(it.frame(), (frame, places) -> places.isEmpty() ? null : places);
                 view.set(place, new Timed(view.get(place).atNanos(), it));
             } else {

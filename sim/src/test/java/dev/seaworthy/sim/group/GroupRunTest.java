@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 class GroupRunTest {
     private static final long MILLIS = 1_000_000;
     private static final long SEEDS = 200;
-    private static final long DRILLS = 100;
+    private static final long DISASTERS = 100;
 
     private final List<TracedRun.Timed> lines = new ArrayList<>();
 
@@ -134,16 +134,16 @@ class GroupRunTest {
         }
     }
 
-    /** In some of these drills, a lost host returns between the save of a survivor and its restore. */
+    /** In some of these disasters, a lost host returns between the save of a survivor and its restore. */
     @Tag("slow")
     @Test
     void recoveriesLoseNoWriteOfASurvivorAndHaltNoOldHost() {
         List<String> unseen =
                 new ArrayList<>(List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0"));
-        for (long seed = 1; seed <= (unseen.isEmpty() ? DRILLS : 5 * DRILLS); seed++) {
-            HostStep drill = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
-            ScenarioRun run = prepare(3 + (int) seed % 3, fault(100, FaultKind.KILL, 1, 1), List.of(drill));
-            assertEquals(Optional.empty(), run.run().violation(), "drill " + seed);
+        for (long seed = 1; seed <= (unseen.isEmpty() ? DISASTERS : 5 * DISASTERS); seed++) {
+            HostStep disaster = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
+            ScenarioRun run = prepare(3 + (int) seed % 3, fault(100, FaultKind.KILL, 1, 1), List.of(disaster));
+            assertEquals(Optional.empty(), run.run().violation(), "disaster " + seed);
             lines.stream()
                     .map(Object::toString)
                     .filter(it -> it.contains("nothing was changed"))

@@ -6,7 +6,9 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.sim.kernel.LongMap;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Every entry that was ever in any log, each once, identified by index and term and numbered from 1. Each entry knows
@@ -24,6 +26,9 @@ public final class EntryTree {
     private final LongMap newestAtIndex = new LongMap();
     private final MemberRegistry roster;
 
+    /** The entries that {@link #find} ignores. */
+    private final BitSet forgotten = new BitSet();
+
     /**
      * Creates an empty tree.
      *
@@ -37,7 +42,7 @@ public final class EntryTree {
     /** The entry of this index and term; {@link #NONE} if there never was one. */
     public int find(long index, long term) {
         int id = (int) newestAtIndex.get(index);
-        while (id != NONE && term(id) != term) {
+        while (id != NONE && (term(id) != term || forgotten.get(id))) {
             id = nodes.get(id).olderAtSameIndex();
         }
         return id;
@@ -57,6 +62,11 @@ public final class EntryTree {
     public void configure(int id, Configuration configuration) {
         QuorumConfiguration electorate = new QuorumConfiguration(index(id), configuration, roster);
         nodes.set(id, new Node(entry(id), predecessor(id), nodes.get(id).olderAtSameIndex(), electorate));
+    }
+
+    /** A recovery uses this term and the later ones again. */
+    public void forgetFrom(long term) {
+        IntStream.range(1, nodes.size()).filter(id -> term(id) >= term).forEach(forgotten::set);
     }
 
     /** The term of an entry; 0 for {@link #NONE}. */

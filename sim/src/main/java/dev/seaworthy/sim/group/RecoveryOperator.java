@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.RecoveryFence;
@@ -47,7 +48,7 @@ import java.util.function.Function;
  * Runs the procedures of {@code snapshot} and {@code recover} on simulated hosts, with their files in a temporary
  * folder. Its methods {@linkplain World#runBlocking block}, and only trace a failure: the caller repeats them.
  */
-final class DrillOperator implements Operator, AutoCloseable {
+final class RecoveryOperator implements Operator, AutoCloseable {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
     private static final int PATIENCE_TIMEOUTS = 2;
     private static final int CALL_TIMEOUTS = 30;
@@ -67,7 +68,14 @@ final class DrillOperator implements Operator, AutoCloseable {
 
         void onFencing();
 
+        /** A recovery of the catalog has ended or was interrupted. Its host is down, and had a log up to this entry. */
+        void onCatalogChanged(SimHost host, EntryId last);
+
         Optional<GroupReply<Void>> restore(SimHost host, BackupCalls.Target target, ReplicaImage image);
+    }
+
+    interface BackupListener {
+        void onSaved(byte[] backup) throws IOException;
     }
 
     private interface Command {
@@ -75,7 +83,7 @@ final class DrillOperator implements Operator, AutoCloseable {
     }
 
     /** @param hosts a view of those that are not lost */
-    DrillOperator(HostCluster cluster, List<SimHost> hosts, Disaster disaster) {
+    RecoveryOperator(HostCluster cluster, List<SimHost> hosts, Disaster disaster) {
         this.disaster = disaster;
         this.cluster = cluster;
         this.hosts = hosts;
@@ -97,14 +105,12 @@ final class DrillOperator implements Operator, AutoCloseable {
         return placement(groupId).map(all::among).orElse(all);
     }
 
-    /** Returns the backup, unless it has failed. */
-    Optional<byte[]> save(long groupId) {
-        List<byte[]> saved = new ArrayList<>();
+    /** Passes the backup on, unless it has failed. */
+    void save(long groupId, BackupListener saved) {
         run("saves group " + groupId, endpoints -> {
             new GroupSave(Optional.of(groupId), /* allowStale= */ false, this).fromHosts(endpoints, backupOf(groupId));
-            saved.add(Files.readAllBytes(backupOf(groupId)));
+            saved.onSaved(Files.readAllBytes(backupOf(groupId)));
         });
-        return saved.stream().findFirst();
     }
 
     private Path backupOf(long groupId) {
@@ -126,10 +132,12 @@ final class DrillOperator implements Operator, AutoCloseable {
     /** @param writesMax after how many writes the power fails; -1 for never */
     void recoverCatalog(SimHost host, List<Long> lostIds, int writesMax) {
         host.process.stop();
-        Remedy remedy = run(
-                "recovers the catalog of n" + host.id,
-                new CatalogRecover(this, new StoppedDisk(host, writesMax), lostIds)::run);
+        StoppedDisk disk = new StoppedDisk(host, writesMax);
+        Remedy remedy = run("recovers the catalog of n" + host.id, new CatalogRecover(this, disk, lostIds)::run);
         host.crash();
+        if (disk.last != null) {
+            disaster.onCatalogChanged(host, disk.last);
+        }
         host.start();
         if (remedy instanceof Remedy.RecoverCatalog other) {
             recoverCatalog(cluster.host(other.nodeId()), lostIds, writesMax);
@@ -222,7 +230,7 @@ final class DrillOperator implements Operator, AutoCloseable {
 
         @Override
         public <T> Optional<T> await(BiConsumer<BackupCalls, Consumer<T>> call) {
-            return DrillOperator.this.await(host, call);
+            return RecoveryOperator.this.await(host, call);
         }
 
         @Override
@@ -245,6 +253,9 @@ final class DrillOperator implements Operator, AutoCloseable {
     private final class StoppedDisk implements HostFiles {
         private final SimHost host;
         private final int writesMax;
+
+        /** The end of the catalog's log before a change; null until one begins. */
+        private EntryId last;
 
         StoppedDisk(SimHost host, int writesMax) {
             this.host = host;
@@ -289,6 +300,7 @@ final class DrillOperator implements Operator, AutoCloseable {
         public void change(Consumer<StoppedHost> change) {
             host.disk.volume.failAfter(writesMax);
             open(files -> {
+                last = files.position(CATALOG).last();
                 change.accept(files);
                 return files;
             });
