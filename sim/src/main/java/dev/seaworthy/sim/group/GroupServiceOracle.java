@@ -213,7 +213,7 @@ final class GroupServiceOracle implements ReplicaSet {
 
     @Override
     public boolean isPaused(int node) {
-        return cluster.host(node).process.isPaused();
+        return cluster.host(node).isPaused();
     }
 
     @Override

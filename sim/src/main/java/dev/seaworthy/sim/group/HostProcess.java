@@ -30,7 +30,7 @@ import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.service.DivergenceOracle;
-import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.ProcessLoop;
 import dev.seaworthy.sim.world.SimEvaluation;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
@@ -53,6 +53,7 @@ final class HostProcess implements HostObserver {
     private static final String HALT = "Halt";
 
     final SimHost machine;
+    final ProcessLoop loop;
     final SimWorkers workers;
     final TurnBudget budget;
     final DigestOptions digests;
@@ -83,10 +84,8 @@ final class HostProcess implements HostObserver {
     private final ArrayDeque<Consumer<GroupHost>> inbox = new ArrayDeque<>();
     private GroupStorage storage;
     private GroupHost host;
-    private boolean paused;
-    private boolean ended;
+
     private long busyUntilNanos;
-    private long timerNanos = Long.MAX_VALUE;
 
     HostProcess(HostCluster cluster, SimHost machine, int number) {
         this.cluster = cluster;
@@ -94,6 +93,8 @@ final class HostProcess implements HostObserver {
         this.machine = machine;
         this.number = number;
         heardNanos = world.now();
+        // After a pause, the host may run once before it gets what has arrived in the meantime.
+        loop = new ProcessLoop(world, machine.id, number, this::onTimer, () -> run(machine.draws.percent(50)));
         SimEvaluation evaluation = new SimEvaluation(world, machine.id, number);
         applications = new RunningApplications(
                 cluster.answerBytesMax(),
@@ -163,41 +164,15 @@ final class HostProcess implements HostObserver {
         runAt(world.now() + cluster.spec.hosts().wakeNanos());
     }
 
-    boolean isPaused() {
-        return paused;
-    }
-
-    void pause() {
-        paused = true;
-        world.emit(() -> new MachineEvent.Paused(machine.id));
-    }
-
-    /** The host may run once before it gets what has arrived in the meantime. */
-    void resume() {
-        if (paused) {
-            paused = false;
-            world.emit(() -> new MachineEvent.Resumed(machine.id));
-            world.outcomes().resumed(machine.id, world.now());
-            run(machine.draws.percent(50));
-        }
-    }
-
     private void runAt(long wantedNanos) {
-        long atNanos = Math.max(wantedNanos, busyUntilNanos);
-        // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per host.
-        if (atNanos < timerNanos && !paused && !ended) {
-            timerNanos = atNanos;
-            world.schedule(atNanos, EventKind.TIMER, machine.id, number, this::onTimer);
-        }
+        loop.wakeAt(Math.max(wantedNanos, busyUntilNanos));
     }
 
-    private void onTimer() {
-        if (world.now() == timerNanos) {
-            timerNanos = Long.MAX_VALUE;
-            if (!paused && !ended) {
-                run(true);
-            }
+    private boolean onTimer() {
+        if (loop.takeTimer() && !loop.isPaused()) {
+            run(true);
         }
+        return true;
     }
 
     private void run(boolean takesInputs) {
@@ -210,12 +185,7 @@ final class HostProcess implements HostObserver {
 
     private void afterRun() {
         busyUntilNanos = world.now() + RUN_NANOS + budget.takeSpentNanos();
-        // A query waits for its database, and that for the disk.
-        world.outcomes().resumed(machine.id, machine.hardware.database().lastStalledNanos());
-        if (!machine.applications.owners().isEmpty()) {
-            world.outcomes().resumed(machine.id, machine.hardware.work().lastStalledNanos());
-        }
-        world.outcomes().ran(machine.id, world.now());
+        loop.onRan(!machine.applications.owners().isEmpty());
         cluster.clients.catalog().pollHosts();
         machine.lifeCycle.askForStatus(host);
         checkCatalogOnFullDisk();
@@ -272,7 +242,7 @@ final class HostProcess implements HostObserver {
 
     /** Ends the process in an orderly way, as {@code RaftHost.close} does after it has drained. */
     void stop() {
-        if (!ended) {
+        if (!loop.hasEnded()) {
             machine.trace("stops");
             host.stop();
             storage.cancelSaves();
@@ -285,7 +255,7 @@ final class HostProcess implements HostObserver {
     }
 
     void end(boolean powerFails) {
-        ended = true;
+        loop.end();
         port.end(powerFails);
         workers.interrupt();
         machine.applications.onProcessEnded(powerFails);

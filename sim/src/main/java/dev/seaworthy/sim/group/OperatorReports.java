@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record OperatorReports(HostCluster cluster, Collection<Long> monitored) {
 
     private static Stream<GroupHost> answering(SimHost host) {
-        return host.process == null || host.process.isPaused() ? Stream.empty() : Stream.of(host.process.host());
+        return host.process == null || host.isPaused() ? Stream.empty() : Stream.of(host.process.host());
     }
 
     private Stream<GroupHost> monitoredHosts() {

@@ -26,6 +26,7 @@ import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.CallRecorder;
 import dev.seaworthy.sim.application.CodeRequirement;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.RecordedMachine;
@@ -155,7 +156,9 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     void onOpened(Replica opened, ReplicaOptions options) {
         replica = opened;
-        turns.onOpened(opened, options);
+        if (protocol != null) {
+            turns.onOpened(opened, options);
+        }
     }
 
     void onHalted() {
@@ -203,7 +206,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
     @Override
     public void onEffect(Effect effect) {
-        turns.onEffect(effect);
+
         if (effect instanceof Effect.AdvanceCommit && group.durable != null) {
             group.durable.onCommitted();
         }
@@ -322,8 +325,8 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     }
 
     @Override
-    public void onReceived(Message message) {
-        turns.onReceived(message);
+    public CallRecorder recorded() {
+        return recorded;
     }
 
     @Override
@@ -343,7 +346,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     public void onRestored(SnapshotMeta snapshot) {
         appliedIndex = snapshot.last().index();
 
-        turns.onRestored(snapshot);
         reportSessions();
     }
 
@@ -386,7 +388,6 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
 
         group.onActivity();
 
-        turns.onApplied(entry);
         reportSessions();
     }
 

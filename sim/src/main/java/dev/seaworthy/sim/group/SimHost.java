@@ -12,6 +12,7 @@ import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.sim.world.Node;
+import dev.seaworthy.sim.world.ProcessLoop;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
@@ -284,17 +285,15 @@ final class SimHost implements Node {
     }
 
     @Override
-    public void pause() {
-        if (isUp()) {
-            process.pause();
-            cluster.onHostLost(id);
-        }
+    public ProcessLoop loop() {
+        return process.loop;
     }
 
     @Override
-    public void resume() {
+    public void pause() {
         if (isUp()) {
-            process.resume();
+            Node.super.pause();
+            cluster.onHostLost(id);
         }
     }
 

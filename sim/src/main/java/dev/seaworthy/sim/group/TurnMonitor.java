@@ -1,11 +1,7 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
-import dev.seaworthy.engine.core.Message;
-import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.TurnObserver;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Replica;
@@ -13,18 +9,14 @@ import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.sim.narration.StoredEntries;
-import dev.seaworthy.sim.oracle.ForkOracle;
 import dev.seaworthy.sim.oracle.conformance.LogReadOracle;
-import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
-import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Shows the turns of one replica to the oracles that judge causes, and to the {@link ForkOracle}. */
+/** Shows the turns and the storage of one replica of a host to its {@link ProtocolMonitor}. */
 final class TurnMonitor implements TurnObserver {
-    private static final int TURNS_PER_FORK = 127;
 
     private record Write(long ioSeq, long submittedNanos) {}
 
@@ -35,13 +27,8 @@ final class TurnMonitor implements TurnObserver {
     private final LogReadOracle reads;
     private final ArrayDeque<Write> writes = new ArrayDeque<>(2);
 
-    // Null until the replica has been opened.
+    /** Null until it has been opened. */
     private Replica replica;
-    private ProtocolConformanceOracles conformance;
-    private SnapshotScheduleOracle snapshotSchedule;
-
-    /** The size of the snapshot that the replica was opened with. */
-    private long restoredBytes;
 
     private long trailingEntries;
 
@@ -59,11 +46,11 @@ final class TurnMonitor implements TurnObserver {
     void onOpened(Replica opened, ReplicaOptions options) {
         process.machine.disk.blobs.lackDescriptorAfter(-1);
         replica = opened;
-        conformance = new ProtocolConformanceOracles(group.oracles, options.core(), process.localNanos());
-        snapshotSchedule = new SnapshotScheduleOracle(
-                options, node, () -> group.snapshotRequests[node] + (group.hasSwitchedAfterCommands() ? 1 : 0), group);
+        owner.protocol.judgeCauses(
+                options,
+                () -> group.snapshotRequests[node] + (group.hasSwitchedAfterCommands() ? 1 : 0),
+                /* judgesSnapshots= */ true);
         trailingEntries = options.core().limits().trailingEntries();
-        snapshotSchedule.restored(restoredBytes);
     }
 
     @Override
@@ -90,12 +77,12 @@ final class TurnMonitor implements TurnObserver {
         if (result instanceof StorageResult.Persisted persisted) {
             owner.emit(() -> StoredEntries.synced(node, persisted.ioSeq(), owner.stored.log.hardState()));
             while (!writes.isEmpty() && writes.peek().ioSeq() <= persisted.ioSeq()) {
-                conformance.onSynced(writes.remove().submittedNanos());
+                owner.protocol.conformance().onSynced(writes.remove().submittedNanos());
             }
         } else if (result instanceof StorageResult.SnapshotSaved saved) {
-            snapshotSchedule.saved(saved.snapshot().bytes());
+            owner.protocol.snapshotSchedule().saved(saved.snapshot().bytes());
         } else if (result instanceof StorageResult.SnapshotCancelled) {
-            snapshotSchedule.cancelled();
+            owner.protocol.snapshotSchedule().cancelled();
             capturedIndex = 0;
         } else if (result instanceof StorageResult.EntriesRead) {
             reads.ended();
@@ -104,12 +91,12 @@ final class TurnMonitor implements TurnObserver {
 
     @Override
     public void onChangeRequested(MembershipChange change) {
-        conformance.onChangeRequested(change.target());
+        owner.protocol.conformance().onChangeRequested(change.target());
     }
 
     @Override
     public void onHostContact(ToLongFunction<Member> contactNanos) {
-        conformance.onHostContact(contactNanos);
+        owner.protocol.conformance().onHostContact(contactNanos);
     }
 
     @Override
@@ -122,7 +109,7 @@ final class TurnMonitor implements TurnObserver {
     @Override
     public void onTurn() {
         if (replica != null) {
-            conformance.onTurn(process.localNanos());
+            owner.protocol.conformance().onTurn(process.localNanos());
         } else if (!group.isCatalog()) {
             process.workers.mayLackDescriptor();
         }
@@ -134,13 +121,8 @@ final class TurnMonitor implements TurnObserver {
             group.onChange();
             return;
         }
-        owner.protocol.onTurnEnded();
-        if (++group.turns % TURNS_PER_FORK == 0) {
-            ForkOracle.check(node, replica.core(), group);
-        }
+        owner.protocol.onTurnEnded(++group.turns);
         group.leadership.ran(node, replica.core().leaderId());
-        snapshotSchedule.ran();
-        conformance.onTurnEnded(replica.nextDeadlineNanos());
     }
 
     @Override
@@ -149,32 +131,8 @@ final class TurnMonitor implements TurnObserver {
         owner.end();
     }
 
-    void onEffect(Effect effect) {
-        if (effect instanceof Effect.InstallSnapshot install) {
-            // No snapshot of the old state is due any more, although the new one may not be loaded yet.
-            snapshotSchedule.restored(install.snapshot().bytes());
-        }
-        conformance.onEffect(effect);
-    }
-
-    void onReceived(Message message) {
-        conformance.onReceived(message);
-    }
-
-    void onRestored(SnapshotMeta snapshot) {
-        if (replica == null) {
-            restoredBytes = snapshot.bytes();
-        } else {
-            snapshotSchedule.restored(snapshot.bytes());
-        }
-    }
-
-    void onApplied(LogEntry entry) {
-        snapshotSchedule.applied(entry, owner.recorded);
-    }
-
     void onSnapshotCaptured(long index) {
-        snapshotSchedule.captured();
+
         capturedIndex = index;
     }
 

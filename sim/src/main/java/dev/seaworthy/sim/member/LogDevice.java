@@ -101,7 +101,7 @@ final class LogDevice {
             cluster.oracles.onDurable(node.id);
             world.emit(
                     () -> StoredEntries.synced(node.id, ioSeq, storage.durable().hardState()));
-            node.monitor.synced(submittedNanos);
+            node.monitor.protocol.conformance().onSynced(submittedNanos);
             onDurable.run();
             cluster.onEvent(TriggerEvent.SYNC_DONE, node.id);
         });

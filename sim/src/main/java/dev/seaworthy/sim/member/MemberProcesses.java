@@ -74,7 +74,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     @Override
     public ProcessHealth health(int node) {
         SimNode member = cluster.node(node);
-        return member.isUp() && !member.process().isPaused() && !member.core().isHalted()
+        return member.isUp() && !member.isPaused() && !member.core().isHalted()
                 ? member.process().health()
                 : null;
     }
@@ -156,7 +156,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public boolean isPaused(int node) {
-        return cluster.node(node).process().isPaused();
+        return cluster.node(node).isPaused();
     }
 
     @Override

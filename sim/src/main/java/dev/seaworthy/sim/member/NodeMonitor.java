@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
@@ -16,11 +15,9 @@ import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.CallRecorder;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.network.MessageIdentity;
-import dev.seaworthy.sim.oracle.ForkOracle;
-import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
-import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
 import dev.seaworthy.sim.service.ProtocolMonitor;
@@ -32,7 +29,6 @@ import java.util.function.Supplier;
 
 /** Adds the checks of a member to those of its {@link ProtocolMonitor}. */
 final class NodeMonitor implements ProtocolMonitor.Owner {
-    private static final int TURNS_PER_FORK = 127;
 
     private final SimNode node;
     private final World world;
@@ -42,16 +38,10 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     private final ProtocolTriggers triggers = new ProtocolTriggers(this::onEvent);
     private ArrivedFrames arrived;
-    private ProtocolMonitor protocol;
-
-    /** Disabled if causes are not judged. */
-    private ProtocolConformanceOracles conformance;
+    ProtocolMonitor protocol;
 
     /** Reports nothing without a server, or if the release takes no snapshots. */
     private SnapshotDemandOracle snapshotDemand;
-
-    /** Its reports are discarded if the release takes no snapshots, or if causes are not judged. */
-    private SnapshotScheduleOracle snapshotSchedule;
 
     private boolean rare;
     private boolean aboutRead;
@@ -66,18 +56,8 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A process starts with what its disk holds. Returns the observer of its replica. */
     ReplicaObserver started(Restored restored, ReplicaOptions replica) {
-        CoreOptions options = replica.core();
-        conformance = new ProtocolConformanceOracles(cluster.oracles, options, node.localNow());
-        if (!cluster.judgesCauses()) {
-            conformance.disable();
-        }
-        boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
+        boolean takesSnapshots = Capabilities.have(replica.core().capabilities(), Capabilities.SNAPSHOT);
         snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id, takesSnapshots ? world : ignored -> {});
-        snapshotSchedule = new SnapshotScheduleOracle(
-                replica,
-                node.id,
-                this::snapshotRequestsMax,
-                takesSnapshots && cluster.judgesCauses() ? world : ignored -> {});
         if (InitialMembersDigest.differ(InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders))) {
             // The transport would refuse all connections of this member.
             world.report(
@@ -85,6 +65,10 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         }
         arrived = new ArrivedFrames(world, node.id);
         protocol = new ProtocolMonitor(world, node.member(), restored.hardState(), this, world);
+        protocol.judgeCauses(replica, this::snapshotRequestsMax, takesSnapshots && cluster.judgesCauses());
+        if (!cluster.judgesCauses()) {
+            protocol.conformance().disable();
+        }
         return protocol;
     }
 
@@ -168,18 +152,13 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     /** The replica begins a turn at this time of its clock. */
     void turnBegins(long localNanos) {
         arrived.onTurn();
-        conformance.onTurn(localNanos);
-    }
-
-    /** A write is durable that the replica submitted at this time of its clock. */
-    void synced(long submittedNanos) {
-        conformance.onSynced(submittedNanos);
+        protocol.conformance().onTurn(localNanos);
     }
 
     /** The operator or the server asks the replica to change the members. */
     void changeRequested(MembershipChange change) {
         cluster.oracles.membershipAsked(node.id, change);
-        conformance.onChangeRequested(change.target());
+        protocol.conformance().onChangeRequested(change.target());
     }
 
     /** The server has sent a frame to another member's server. */
@@ -191,49 +170,39 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A snapshot of the replica's own is durable. */
     void snapshotSaved(SnapshotMeta snapshot) {
-        snapshotSchedule.saved(snapshot.bytes());
+        protocol.snapshotSchedule().saved(snapshot.bytes());
         snapshotDemand.saved();
         onEvent(TriggerEvent.SNAPSHOT_SAVED);
     }
 
     /** A snapshot from the leader has made the replica's own obsolete. */
     void snapshotCancelled() {
-        snapshotSchedule.cancelled();
+        protocol.snapshotSchedule().cancelled();
         snapshotDemand.saved();
     }
 
     void turnEnded() {
-        protocol.onTurnEnded();
-        if (++turns % TURNS_PER_FORK == 0) {
-            ForkOracle.check(node.id, node.core(), world);
-        }
+        protocol.onTurnEnded(++turns);
         if (!node.core().isHalted()) {
-            snapshotSchedule.ran();
             snapshotDemand.ran();
         }
-        conformance.onTurnEnded(node.replica().nextDeadlineNanos());
+    }
+
+    @Override
+    public CallRecorder recorded() {
+        return node.application() == null ? null : node.application().recorded();
     }
 
     @Override
     public void onEffect(Effect effect) {
-
-        if (effect instanceof Effect.InstallSnapshot install) {
-            installed(install.snapshot());
-
+        if (effect instanceof Effect.InstallSnapshot) {
+            snapshotDemand.installed();
         } else if (effect instanceof Effect.Halt halt && halt.code() == HaltCode.DIVERGED) {
             node.onDiverged();
         }
-
-        conformance.onEffect(effect);
         if (node.application() != null) {
             node.application().onEffect(effect);
         }
-    }
-
-    /** No snapshot of the old state is due any more, although the new one may not be loaded yet. */
-    private void installed(SnapshotMeta snapshot) {
-        snapshotSchedule.restored(snapshot.bytes());
-        snapshotDemand.installed();
     }
 
     @Override
@@ -257,8 +226,6 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onReceived(Message message) {
         heardNanos = world.now();
-
-        conformance.onReceived(message);
     }
 
     /** An undamaged frame reaches the process, which handles frames in the order of their arrival. */
@@ -277,7 +244,6 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onSnapshotCaptured(EntryId last) {
 
-        snapshotSchedule.captured();
         snapshotDemand.captured();
         onEvent(TriggerEvent.SNAPSHOT_CAPTURED);
     }
@@ -285,7 +251,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onRestored(SnapshotMeta snapshot) {
         restoredNanos = world.now();
-        snapshotSchedule.restored(snapshot.bytes());
+
         if (node.process().server != null) {
             snapshotDemand.restored(node.process().server.store());
         }
@@ -302,8 +268,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
             world.outcomes().appliedOnDisk(node.id, entry.index(), cluster.oracles.committedIndex(), world.now());
         }
         reportSessions();
-        snapshotSchedule.applied(
-                entry, node.application() == null ? null : node.application().recorded());
+
         if (node.process().server != null) {
             snapshotDemand.applied(entry.index(), node.process().server.store());
         }

@@ -38,7 +38,7 @@ import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.service.DivergenceOracle;
-import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.ProcessLoop;
 import dev.seaworthy.sim.world.SimShutdown;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
@@ -76,18 +76,17 @@ final class NodeProcess {
     /** That of either server; null if clients drive the replica directly. */
     private final ServerCore core;
 
+    final ProcessLoop loop;
     private final SlowApplyInjector turns;
     private final NodeTransport transport;
     private Replica replica;
-    private boolean paused;
+
     private boolean leased;
     private boolean draining;
     private boolean exiting;
 
     /** How many damaged frames the process has received; it must refuse exactly as many. */
     private long damagedFrames;
-
-    private long timerAtNanos = Long.MAX_VALUE;
 
     /** @param incarnation how many processes the machine has had, this one included */
     NodeProcess(SimNode node, MemberCluster cluster, int incarnation) {
@@ -96,6 +95,7 @@ final class NodeProcess {
         world = cluster.world;
         this.incarnation = incarnation;
         id = node.id;
+        loop = new ProcessLoop(world, id, incarnation, this::onTimer, this::run);
         transport = new NodeTransport(id, cluster, node.monitor, this);
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws(), this::isInStep);
@@ -264,7 +264,7 @@ final class NodeProcess {
 
     private boolean exitsOrderly() {
         return core != null
-                && !paused
+                && !loop.isPaused()
                 && world.draws().chance(ORDERLY_EXIT_PPM, RandomStream.SERVER, -id, incarnation, 0);
     }
 
@@ -307,29 +307,8 @@ final class NodeProcess {
         return stateMachine == null ? machine.digest() : stateMachine.digest();
     }
 
-    boolean isPaused() {
-        return paused;
-    }
-
     private long nextDeadlineNanos() {
         return core == null ? replica.nextDeadlineNanos() : core.nextDeadlineNanos();
-    }
-
-    void pause() {
-        if (!paused) {
-            paused = true;
-            world.emit(() -> new MachineEvent.Paused(id));
-        }
-    }
-
-    /** Resumes the process, which then handles everything that has arrived in the meantime. */
-    void resume() {
-        if (paused) {
-            paused = false;
-            world.emit(() -> new MachineEvent.Resumed(id));
-            world.outcomes().resumed(id, world.now());
-            run();
-        }
     }
 
     void onFrame(ByteBuffer frame, boolean damaged, long number) {
@@ -348,19 +327,18 @@ final class NodeProcess {
         run();
         if (replica.refusedFrames() > damagedFrames) {
             world.report("WireFormat", "SOUND_FRAME_REFUSED", node.place(), " refused an undamaged frame");
-        } else if (!paused && replica.refusedFrames() < damagedFrames) {
+        } else if (!loop.isPaused() && replica.refusedFrames() < damagedFrames) {
             world.report("WireFormat", "DAMAGED_FRAME_ACCEPTED", node.place(), " accepted a damaged frame");
         }
     }
 
     /** A timer fires; false if it is obsolete, or if the replica has nothing due yet. */
     private boolean onTimer() {
-        if (node.process() != this || world.now() != timerAtNanos) {
+        if (!loop.takeTimer()) {
             return false;
         }
-        timerAtNanos = Long.MAX_VALUE;
         boolean due = node.localNow() >= nextDeadlineNanos();
-        if (due && !paused) {
+        if (due && !loop.isPaused()) {
             world.emit(() -> new MachineEvent.TimerFired(id));
             run();
         } else {
@@ -371,7 +349,7 @@ final class NodeProcess {
 
     /** Lets the replica handle what has arrived, unless the process is paused. */
     void run() {
-        if (!paused) {
+        if (!loop.isPaused()) {
             long localNanos = node.localNow();
             node.monitor.turnBegins(localNanos);
             cluster.logLoad.check(node);
@@ -386,12 +364,7 @@ final class NodeProcess {
             }
             node.monitor.turnEnded();
             cluster.logLoad.check(node);
-            if (node.hasDatabase()) {
-                // A query of a database waits for the disk.
-                world.outcomes().resumed(id, node.storage.work().lastStalledNanos());
-                world.outcomes().resumed(id, world.machine(id).database().lastStalledNanos());
-            }
-            world.outcomes().ran(id, world.now());
+            loop.onRan(node.hasDatabase());
             node.noteConfiguration();
             noteLease();
 
@@ -419,15 +392,10 @@ final class NodeProcess {
     /** Makes sure that a timer fires when the replica has something due, unless the process is paused. */
     void scheduleTimer() {
         long deadline = nextDeadlineNanos();
-        if (paused || deadline == Long.MAX_VALUE) {
+        if (deadline == Long.MAX_VALUE) {
             return;
         }
         long at = Math.max(world.now() + turns.busyNanos(), node.clock().trueAt(deadline));
-        at = server == null ? at : Math.max(at, server.busyUntilNanos());
-        // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per node.
-        if (at < timerAtNanos) {
-            timerAtNanos = at;
-            world.attempt(at, EventKind.TIMER, id, incarnation, this::onTimer);
-        }
+        loop.wakeAt(server == null ? at : Math.max(at, server.busyUntilNanos()));
     }
 }

@@ -311,7 +311,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public boolean isPaused(int node) {
-        return cluster.node(node).process().isPaused();
+        return cluster.node(node).isPaused();
     }
 
     @Override

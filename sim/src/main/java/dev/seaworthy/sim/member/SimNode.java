@@ -24,6 +24,7 @@ import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.sim.world.MachineClock;
 import dev.seaworthy.sim.world.Node;
+import dev.seaworthy.sim.world.ProcessLoop;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.StoreException;
 
@@ -392,21 +393,13 @@ final class SimNode implements Node {
             process.server.end();
         }
         cluster.service.disturb(id);
+        process.loop.end();
         process = null;
     }
 
     @Override
-    public void pause() {
-        if (isUp()) {
-            process.pause();
-        }
-    }
-
-    @Override
-    public void resume() {
-        if (isUp()) {
-            process.resume();
-        }
+    public ProcessLoop loop() {
+        return process.loop;
     }
 
     String place() {

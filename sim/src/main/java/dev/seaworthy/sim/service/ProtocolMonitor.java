@@ -12,14 +12,20 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.CallRecorder;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.narration.ReplicaTracer;
+import dev.seaworthy.sim.oracle.ForkOracle;
 import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
+import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.world.MachineClock;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -28,6 +34,8 @@ import java.util.function.ToLongFunction;
  * the triggers of faults, and traces. Not thread safe.
  */
 public final class ProtocolMonitor implements ReplicaObserver {
+    private static final int TURNS_PER_FORK = 127;
+
     /** The process and the group around the replica. Its own checks follow those of this class. */
     public interface Owner extends ReplicaObserver {
         ServiceModel service();
@@ -42,6 +50,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
 
         /** See {@link World#emit(Supplier)}. */
         void emit(Supplier<RunEvent> event);
+
+        /** The calls of a user's state machine in memory; null if there is none. */
+        CallRecorder recorded();
 
         /** See {@link ReplicaTracer}. */
         default ToLongFunction<Message> frameNumbers() {
@@ -69,9 +80,18 @@ public final class ProtocolMonitor implements ReplicaObserver {
     private final StallOracle stalls;
     private final ReplicaObserver tracer;
     private final boolean startedAsDiverged;
+    private final ViolationSink sink;
+
+    // Null until causes are judged.
+    private ProtocolConformanceOracles conformance;
+    private SnapshotScheduleOracle snapshotSchedule;
+
+    /** The size of the snapshot that was restored before. */
+    private long restoredBytes;
 
     public ProtocolMonitor(World world, Member member, HardState found, Owner owner, ViolationSink sink) {
         this.owner = owner;
+        this.sink = sink;
         node = (int) member.nodeId();
         oracles = owner.service().replicas.oracles();
         progress = owner.service().monitor();
@@ -85,8 +105,33 @@ public final class ProtocolMonitor implements ReplicaObserver {
         owner.triggers().onStarted(member, found);
     }
 
-    public void onTurnEnded() {
-        stalls.onTurnEnded(owner.replica(), clock.now(), oracles.committedIndex());
+    /** Begins to judge the causes of what the replica does. Called before its first turn. */
+    public void judgeCauses(ReplicaOptions options, IntSupplier snapshotRequestsMax, boolean judgesSnapshots) {
+        conformance = new ProtocolConformanceOracles(oracles, options.core(), clock.now());
+        snapshotSchedule =
+                new SnapshotScheduleOracle(options, node, snapshotRequestsMax, judgesSnapshots ? sink : ignored -> {});
+        snapshotSchedule.restored(restoredBytes);
+    }
+
+    public ProtocolConformanceOracles conformance() {
+        return conformance;
+    }
+
+    public SnapshotScheduleOracle snapshotSchedule() {
+        return snapshotSchedule;
+    }
+
+    /** @param turn counts turns across processes, so that short ones are forked, too */
+    public void onTurnEnded(long turn) {
+        Replica replica = owner.replica();
+        stalls.onTurnEnded(replica, clock.now(), oracles.committedIndex());
+        if (turn % TURNS_PER_FORK == 0) {
+            ForkOracle.check(node, replica.core(), sink);
+        }
+        if (!replica.core().isHalted()) {
+            snapshotSchedule.ran();
+        }
+        conformance.onTurnEnded(replica.nextDeadlineNanos());
     }
 
     @Override
@@ -94,6 +139,11 @@ public final class ProtocolMonitor implements ReplicaObserver {
         if (owner.beforeEffect(effect)) {
             progress.onEffect(node, effect);
             oracles.onEffect(node, effect);
+            if (effect instanceof Effect.InstallSnapshot install) {
+                // No snapshot of the old state is due any more, although the new one may not be loaded yet.
+                snapshotSchedule.restored(install.snapshot().bytes());
+            }
+            conformance.onEffect(effect);
             owner.onEffect(effect);
             owner.triggers().onEffect(effect);
             tracer.onEffect(effect);
@@ -129,6 +179,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
         if (owner.beforeReceived(message)) {
             stalls.onReceived(message, owner.replica().core());
             oracles.onReceived(node, message);
+            conformance.onReceived(message);
             owner.onReceived(message);
             tracer.onReceived(message);
         }
@@ -156,6 +207,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     @Override
     public void onSnapshotCaptured(EntryId last) {
         tracer.onSnapshotCaptured(last);
+        snapshotSchedule.captured();
         owner.onSnapshotCaptured(last);
     }
 
@@ -166,6 +218,10 @@ public final class ProtocolMonitor implements ReplicaObserver {
         owner.service().divergences().onRestored();
         StateDigest state = owner.stateAt(snapshot.last().index());
         oracles.onRestored(node, snapshot, state.high(), state.low());
+        restoredBytes = snapshot.bytes();
+        if (snapshotSchedule != null) {
+            snapshotSchedule.restored(restoredBytes);
+        }
         owner.onRestored(snapshot);
     }
 
@@ -177,6 +233,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
         StateDigest state = owner.stateAt(entry.index());
         byte[] known = result == null ? null : owner.resultOf(entry, result, state);
         boolean isFirst = oracles.onApplied(node, entry, known, state.high(), state.low());
+        snapshotSchedule.applied(entry, owner.recorded());
         owner.onApplied(entry, known);
         if (isFirst) {
             owner.onFirstApplied(entry, known);

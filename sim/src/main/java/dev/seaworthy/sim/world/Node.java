@@ -19,11 +19,26 @@ public interface Node {
     /** Ends a process that still drains its calls, or that is to be replaced by the newest release. */
     default void prepareRestart(boolean upgrades) {}
 
+    /** That of the process, which must be up. */
+    ProcessLoop loop();
+
     /** Freezes the process, if there is one. May be repeated. */
-    void pause();
+    default void pause() {
+        if (isUp()) {
+            loop().pause();
+        }
+    }
 
     /** Lets a paused process handle what has arrived in the meantime. */
-    void resume();
+    default void resume() {
+        if (isUp()) {
+            loop().resume();
+        }
+    }
+
+    default boolean isPaused() {
+        return isUp() && loop().isPaused();
+    }
 
     /** The machine loses power, and suffers a fault that {@linkplain FaultKind#losesData loses data}. */
     void loseData(Fault fault);
