@@ -20,9 +20,12 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.explore;
     exports dev.seaworthy.sim.formation;
     exports dev.seaworthy.sim.group;
+    exports dev.seaworthy.sim.group.disk;
+    exports dev.seaworthy.sim.group.driver;
     exports dev.seaworthy.sim.group.served;
     exports dev.seaworthy.sim.kernel;
     exports dev.seaworthy.sim.member;
+    exports dev.seaworthy.sim.member.storage;
     exports dev.seaworthy.sim.narration;
     exports dev.seaworthy.sim.network;
     exports dev.seaworthy.sim.operator;

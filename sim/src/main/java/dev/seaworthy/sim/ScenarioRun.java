@@ -6,7 +6,7 @@ import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreException;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
-import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.driver.HostRun;
 import dev.seaworthy.sim.member.MemberCluster;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
@@ -61,7 +61,7 @@ public final class ScenarioRun {
         world.setCluster(
                 scenario.hosts() == null
                         ? new MemberCluster(world, subject, backingStores)
-                        : new HostCluster(world, subject));
+                        : new HostRun(world, subject));
     }
 
     private static Subject subjectOf(Scenario scenario) {

@@ -16,7 +16,7 @@ import dev.seaworthy.sim.world.World;
 import java.util.Arrays;
 
 /** Observes one attempt at one process, and informs the oracles of its group. */
-final class CallMonitor implements AttemptMonitor {
+public final class CallMonitor implements AttemptMonitor {
 
     private final HostCluster cluster;
     private final HostProcess process;
@@ -32,7 +32,7 @@ final class CallMonitor implements AttemptMonitor {
     private final OutcomeOracle.Request read;
 
     /** The generation that has got it. */
-    GroupGhost group;
+    public GroupGhost group;
 
     private Proposal proposal;
     private long committedIndex;
@@ -42,7 +42,7 @@ final class CallMonitor implements AttemptMonitor {
     /** The answer to a command of a session; null until there is one. */
     private byte[] submitted;
 
-    CallMonitor(HostCluster cluster, int node, GroupGhost group, ClientOperation operation, long minIndex) {
+    public CallMonitor(HostCluster cluster, int node, GroupGhost group, ClientOperation operation, long minIndex) {
         this.cluster = cluster;
         World world = cluster.world;
         this.node = node;
@@ -120,7 +120,7 @@ final class CallMonitor implements AttemptMonitor {
     }
 
     /** The host or the client says that this attempt was not executed, and never will be. */
-    void onGivenUp() {
+    public void onGivenUp() {
         if (proposal != null) {
             group.history.onReportedAsNotExecuted(proposal);
         }
@@ -143,7 +143,7 @@ final class CallMonitor implements AttemptMonitor {
 
     /** The index that an answer reflects, if this attempt may have given it; otherwise 0. */
     @SuppressWarnings("ReferenceEquality") // the client's core passes the array on
-    long indexOfAnswer(byte[] result) {
+    public long indexOfAnswer(byte[] result) {
         if (answered != null && answered.result() == result) {
             return answered.appliedIndex();
         }

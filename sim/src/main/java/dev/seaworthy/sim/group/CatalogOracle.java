@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Compares the catalog with a reference after each committed batch, and the outcomes that the operator gets with what
  * the reference has executed. The reference knows no replica ids; {@link LifeCycleOracle} judges those.
  */
-final class CatalogOracle implements CatalogChange.Monitor {
+public final class CatalogOracle implements CatalogChange.Monitor {
     private static final String CATALOG = "Catalog";
 
     /** A request of the operator. Equal requests through one host cannot be told apart, so they are counted. */
@@ -90,12 +90,12 @@ final class CatalogOracle implements CatalogChange.Monitor {
     }
 
     /** The operator asks a host to fence this version of a group. */
-    void onFencing(long nodeId, long groupId, long fencedVersion) {
+    public void onFencing(long nodeId, long groupId, long fencedVersion) {
         fences.add(new Fence(nodeId, groupId, fencedVersion));
     }
 
     /** A recovered catalog skips the versions that the lost hosts may have used. */
-    void onRecovered() {
+    public void onRecovered() {
         version += 1L << 32;
     }
 

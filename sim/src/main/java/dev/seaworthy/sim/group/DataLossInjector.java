@@ -2,6 +2,8 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.DiskEvent;
+import dev.seaworthy.sim.group.disk.SharedDisk;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -79,7 +81,7 @@ record DataLossInjector(World world) {
         if (draws.percent(10)) {
             host.lifeCycle.onSharedDamage();
             List<byte[]> keys = new ArrayList<>(disk.keys.keys(JOURNAL, AFTER_JOURNAL));
-            keys.add(SharedDisk.HOST_RECORD);
+            keys.add(SharedDisk.hostRecordKey());
             flipBit(host, draws.oneOf(keys), draws);
             return;
         }

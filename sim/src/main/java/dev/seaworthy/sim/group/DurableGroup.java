@@ -14,8 +14,8 @@ import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.kernel.DrawSequence;
 
 /** The directory and the reference database of a group whose state is on disk. */
-final class DurableGroup implements AutoCloseable {
-    final ReferenceDatabase reference;
+public final class DurableGroup implements AutoCloseable {
+    public final ReferenceDatabase reference;
 
     private final GroupGhost group;
     private final Workspace workspace;

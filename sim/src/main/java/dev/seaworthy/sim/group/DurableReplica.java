@@ -14,11 +14,11 @@ import dev.seaworthy.storage.thread.SpaceBudget;
 import java.util.function.Consumer;
 
 /** Connects the simulated database of one replica to the processes of its host. */
-final class DurableReplica implements NodeHost {
+public final class DurableReplica implements NodeHost {
     private final World world;
     private final SimHost machine;
     private final GroupGhost group;
-    final DurableNode database;
+    public final DurableNode database;
 
     private final Runnable onDeleted;
 

@@ -11,8 +11,8 @@ import java.util.List;
  * Checks that the settled majority of a group begins an election soon after the loss of its leader, whatever happens to
  * the other replicas and hosts.
  */
-final class FailoverOracle {
-    static final String FAILOVER = "Failover";
+public final class FailoverOracle {
+    public static final String FAILOVER = "Failover";
 
     /**
      * The group at a check. The loss of a leader resets the model of service, so this keeps what that said before.

@@ -25,6 +25,7 @@ import dev.seaworthy.sim.durable.JournaledStore;
 import dev.seaworthy.sim.durable.RecordContract;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.EventEmitter;
@@ -51,14 +52,14 @@ import java.util.stream.Stream;
  * What an observer of all hosts knows about one group, and the oracles that judge it. For those, each host is a
  * machine, and a new replica on a host is like a new disk.
  */
-final class GroupGhost implements DurableView, ViolationSink {
+public final class GroupGhost implements DurableView, ViolationSink {
     private static final String MOVE = "Move";
     private static final int SMALL_TABLE_PERCENT = 30;
 
-    final long id;
+    public final long id;
 
     /** The same group before its last restore, whose replicas may still run; null if there was none. */
-    final GroupGhost previous;
+    public final GroupGhost previous;
 
     /** The lowest id of its replicas. */
     private final long firstReplicaId;
@@ -67,38 +68,38 @@ final class GroupGhost implements DurableView, ViolationSink {
     private IntConsumer inheritance;
 
     /** By node, the most that its replica has applied in any process. */
-    final long[] appliedIndexes;
+    public final long[] appliedIndexes;
 
-    final Oracles oracles;
+    public final Oracles oracles;
     final SeenStates states;
-    final boolean hasSessions;
+    public final boolean hasSessions;
 
     /** The limits of its application, if that is in memory and has sessions. */
-    final ApplicationLimits limits;
+    public final ApplicationLimits limits;
 
     /** Null for the catalog. */
-    final GroupHistory history;
+    public final GroupHistory history;
 
     /** Null unless its state is on disk. */
-    final DurableGroup durable;
+    public final DurableGroup durable;
 
     final LeadershipOracle leadership;
-    final GroupServiceOracle service;
+    public final GroupServiceOracle service;
 
     /** How many turns its replicas have had. */
     long turns;
 
     /** For how long each command blocks the thread of a host. */
-    long commandNanos;
+    public long commandNanos;
 
     /** How many clients flood it. */
-    int flooders;
+    public int flooders;
 
     /** The size of the largest snapshot that each member has been sent a chunk of. */
-    final TreeMap<Member, Long> snapshotBytes = new TreeMap<>();
+    public final TreeMap<Member, Long> snapshotBytes = new TreeMap<>();
 
     /** By node, how often the operator has asked its host for a snapshot. */
-    final int[] snapshotRequests;
+    public final int[] snapshotRequests;
 
     /** When it last had work: a request, an entry, a snapshot or a change. */
     long activeNanos;
@@ -192,7 +193,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** A new instance in memory, with the newest code. */
-    StateMachine newStateMachine() {
+    public StateMachine newStateMachine() {
         if (!(cluster.subject instanceof StoreSubject)) {
             return cluster.subject.stateMachine(world.probes());
         }
@@ -211,7 +212,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** This and the earlier ones. */
-    Stream<GroupGhost> generations() {
+    public Stream<GroupGhost> generations() {
         return Stream.iterate(this, Objects::nonNull, it -> it.previous);
     }
 
@@ -220,12 +221,12 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** Whether hosts can save it, and the oracles can follow its restore. */
-    boolean isRestorable() {
+    public boolean isRestorable() {
         return hasSessions && reference == null;
     }
 
     /** The group is restored, and its state must be that of this log. */
-    void inherit(List<LogEntry> log) {
+    public void inherit(List<LogEntry> log) {
         history.inheritProposals();
         ApplicationStateMachine machine = new ApplicationStateMachine(newStateMachine(), limits);
         for (LogEntry entry : log) {
@@ -240,7 +241,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** See {@link RemainingTimers}. */
-    void fireRemainingTimers() {
+    public void fireRemainingTimers() {
         if (durable != null) {
             durable.fireRemainingTimers();
         } else if (reference != null) {
@@ -255,19 +256,19 @@ final class GroupGhost implements DurableView, ViolationSink {
                 && history.view.outcomes().lastCommandIndex() > 0;
     }
 
-    boolean isCatalog() {
+    public boolean isCatalog() {
         return id == GroupCatalog.GROUP_ID;
     }
 
-    boolean isDeleted() {
+    public boolean isDeleted() {
         return placement == null && !isCatalog();
     }
 
-    GroupPlacement placement() {
+    public GroupPlacement placement() {
         return placement;
     }
 
-    void onActivity() {
+    public void onActivity() {
         activeNanos = world.now();
     }
 
@@ -278,12 +279,12 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** The operator, a flood or a fault holds up the group. */
-    void onChange() {
+    public void onChange() {
         onChange(Disturbances.ALL);
     }
 
     /** The same for what concerns one replica. It does not keep a majority without that replica from serving. */
-    void onChange(int node) {
+    public void onChange(int node) {
         onOwnChange();
         service.model.disturb(node);
     }
@@ -314,7 +315,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** Runs an action once, when the group next commits the target of a move. */
-    void onNextTargetCommitted(Runnable action) {
+    public void onNextTargetCommitted(Runnable action) {
         trigger = action;
     }
 
@@ -329,7 +330,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         }
     }
 
-    boolean isAtTarget() {
+    public boolean isAtTarget() {
         return oracles.committedConfiguration().equals(Configuration.ofVoters(placement.target()));
     }
 
@@ -376,22 +377,22 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     /** Whether the node has ever run a replica. */
-    boolean hasOpened(int node) {
+    public boolean hasOpened(int node) {
         return replicas[node] != null;
     }
 
     /** Null unless this member is running. */
-    ReplicaMonitor running(Member member) {
+    public ReplicaMonitor running(Member member) {
         HostProcess process = cluster.host(member.nodeId()).process;
         ReplicaMonitor replica = process == null ? null : process.running(id);
         return replica != null && replica.id.member().equals(member) ? replica : null;
     }
 
-    boolean isSound(Member member) {
+    public boolean isSound(Member member) {
         return running(member) != null && !oracles.isRecovering((int) member.nodeId());
     }
 
-    void trace(int node, Supplier<String> what) {
+    public void trace(int node, Supplier<String> what) {
         cluster.trace(node, id, what);
     }
 

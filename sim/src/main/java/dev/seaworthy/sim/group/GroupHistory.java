@@ -35,7 +35,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The calls to one group. Checks that outcomes are exact, that answers are as specified, and linearizability. */
-final class GroupHistory {
+public final class GroupHistory {
     private static final String OUTCOME = "Outcome";
     private static final int NOT_RECORDED = -1;
 
@@ -79,15 +79,15 @@ final class GroupHistory {
     }
 
     /** Draws the operations of the group's clients. */
-    final KeyedRandom random;
+    public final KeyedRandom random;
 
-    final PublishedEvents events;
+    public final PublishedEvents events;
 
     /** When each of them was published. */
-    final List<Long> publishedNanos = new ArrayList<>();
+    public final List<Long> publishedNanos = new ArrayList<>();
 
     /** The version, timers and events after the last command. */
-    ApplicationView view = ApplicationView.INITIAL;
+    public ApplicationView view = ApplicationView.INITIAL;
 
     /** When the version last rose. */
     long upgradedNanos;
@@ -130,12 +130,12 @@ final class GroupHistory {
     }
 
     /** The number of a new client. */
-    int addClient() {
+    public int addClient() {
         return ++clients;
     }
 
     /** Passes the group's events from now on to a client. */
-    void subscribe(Script script) {
+    public void subscribe(Script script) {
         scripts.add(script);
     }
 
@@ -148,7 +148,7 @@ final class GroupHistory {
     }
 
     /** The replicas of any generation may get it. */
-    void invoke(ClientOperation operation) {
+    public void invoke(ClientOperation operation) {
         group.generations().forEach(it -> it.history.register(operation));
         cluster.emit(
                 group.id,
@@ -346,7 +346,7 @@ final class GroupHistory {
     }
 
     /** @param appliedIndex what a read reflects */
-    void onAnswered(ClientOperation operation, long appliedIndex, Object answer) {
+    public void onAnswered(ClientOperation operation, long appliedIndex, Object answer) {
         Invocation invocation = invocations.get(keyOf(operation));
         if (operation.isRead()) {
             invocation.position = 2 * appliedIndex + 1;
@@ -361,7 +361,7 @@ final class GroupHistory {
     }
 
     /** The operation certainly had no effect. */
-    void onFailed(ClientOperation operation) {
+    public void onFailed(ClientOperation operation) {
         Invocation invocation = invocations.get(keyOf(operation));
         emitEnd(invocation, () -> "refused", 0);
         if (invocation.number != NOT_RECORDED) {
@@ -377,11 +377,11 @@ final class GroupHistory {
                         operation.client(), operation.number(), operation.describe(), outcome.get(), index));
     }
 
-    History history() {
+    public History history() {
         return history.build();
     }
 
-    void checkLinearizability() {
+    public void checkLinearizability() {
         long[] positions =
                 recorded.stream().mapToLong(invocation -> invocation.position).toArray();
         History placed = specification.placed(

@@ -5,6 +5,8 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.disk.SharedDisk;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
@@ -21,11 +23,11 @@ import java.util.List;
  * Checks that the healthy majority of a group elects a leader, serves and moves, whatever happens to the other hosts
  * and groups.
  */
-final class GroupServiceOracle implements ReplicaSet {
+public final class GroupServiceOracle implements ReplicaSet {
 
     private static final String EXHAUSTED = "a queue or a budget is exhausted";
 
-    final ServiceModel model;
+    public final ServiceModel model;
     final FailoverOracle failover;
 
     private final World world;
@@ -47,7 +49,7 @@ final class GroupServiceOracle implements ReplicaSet {
     }
 
     /** Called twice per election timeout. */
-    void check() {
+    public void check() {
         int leader = group.oracles.leader();
         calledWhileFull = leader == calledWhileFull && isFull(leader) ? leader : 0;
         model.check();
@@ -76,7 +78,7 @@ final class GroupServiceOracle implements ReplicaSet {
     }
 
     /** The same for all members, and without a flood. */
-    boolean isWhollySettled(long nanos) {
+    public boolean isWhollySettled(long nanos) {
         return group.flooders == 0
                 && group.oracles.committedConfiguration().members().stream()
                         .allMatch(it -> isSettled((int) it.nodeId(), nanos) && model.runs(it));
@@ -159,7 +161,7 @@ final class GroupServiceOracle implements ReplicaSet {
     }
 
     /** Why a call that has arrived at this time need not succeed; null if it must. */
-    String excuse(int node, long arrivedNanos) {
+    public String excuse(int node, long arrivedNanos) {
         return isFlooded(node) ? EXHAUSTED : model.excuse(node, arrivedNanos);
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /** Opens the applications of one disk's replicas, and keeps the databases of the durable ones across restarts. */
-final class HostApplications implements GroupApplication.Factory {
+public final class HostApplications implements GroupApplication.Factory {
     private final HostCluster cluster;
     private final SimHost machine;
     private final Map<ReplicaId, DurableReplica> databases = new LinkedHashMap<>();
@@ -44,13 +44,13 @@ final class HostApplications implements GroupApplication.Factory {
         }
     }
 
-    DurableReplica databaseOf(ReplicaId id) {
+    public DurableReplica databaseOf(ReplicaId id) {
         return databases.computeIfAbsent(
                 id, key -> new DurableReplica(cluster.world, machine, cluster.groupOf(id), () -> databases.remove(id)));
     }
 
     /** The replicas that have a database. */
-    Set<ReplicaId> owners() {
+    public Set<ReplicaId> owners() {
         return databases.keySet();
     }
 

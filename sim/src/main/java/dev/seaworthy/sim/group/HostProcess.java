@@ -46,15 +46,15 @@ import java.util.function.Consumer;
  * One process of a machine: the real host and storage, and the runtime around them in virtual time. It also checks that
  * neither the host nor a replica halts without an injected cause.
  */
-final class HostProcess implements HostObserver {
+public final class HostProcess implements HostObserver {
     /** Even a run without work takes time, so a host that always has work cannot stop the clock. */
     private static final long RUN_NANOS = 1_000;
 
     private static final String HALT = "Halt";
 
-    final SimHost machine;
+    public final SimHost machine;
     final ProcessLoop loop;
-    final SimWorkers workers;
+    public final SimWorkers workers;
     final TurnBudget budget;
     final DigestOptions digests;
     final SnapshotRateOracle snapshotRate;
@@ -62,21 +62,21 @@ final class HostProcess implements HostObserver {
     final RunningApplications applications;
 
     /** The newest replica of each group that this process has opened. */
-    final TreeMap<Long, ReplicaMonitor> replicas = new TreeMap<>();
+    public final TreeMap<Long, ReplicaMonitor> replicas = new TreeMap<>();
 
     /** Whether an error has been injected that may halt one replica, or the host. */
     boolean expectsReadError;
 
     boolean expectsWriteError;
 
-    final List<Runnable> endListeners = new ArrayList<>();
+    public final List<Runnable> endListeners = new ArrayList<>();
 
-    ClientPort port;
+    public ClientPort port;
 
     /** When it started, or last got a frame. */
-    long heardNanos;
+    public long heardNanos;
 
-    boolean draining;
+    public boolean draining;
 
     private final World world;
     private final HostCluster cluster;
@@ -138,12 +138,12 @@ final class HostProcess implements HostObserver {
     }
 
     /** For inspection only. */
-    GroupHost host() {
+    public GroupHost host() {
         return host;
     }
 
     /** What its probes would answer. */
-    ProcessHealth health() {
+    public ProcessHealth health() {
         return new ProcessHealth(
                 draining ? ProcessHealth.Phase.STOPPING : ProcessHealth.Phase.RUNNING, Health.ofHost(host.health()), 0);
     }
@@ -153,13 +153,13 @@ final class HostProcess implements HostObserver {
     }
 
     /** Null unless a replica of the group is running. */
-    ReplicaMonitor running(long groupId) {
+    public ReplicaMonitor running(long groupId) {
         ReplicaMonitor replica = replicas.get(groupId);
         return replica != null && replica.isRunning() ? replica : null;
     }
 
     /** Runs a task on the host's thread, and the host after it. It is dropped if the process ends first. */
-    void execute(Consumer<GroupHost> task) {
+    public void execute(Consumer<GroupHost> task) {
         inbox.add(task);
         runAt(world.now() + cluster.spec.hosts().wakeNanos());
     }
@@ -241,7 +241,7 @@ final class HostProcess implements HostObserver {
     }
 
     /** Ends the process in an orderly way, as {@code RaftHost.close} does after it has drained. */
-    void stop() {
+    public void stop() {
         if (!loop.hasEnded()) {
             machine.trace("stops");
             host.stop();

@@ -9,6 +9,8 @@ import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.disk.SharedDisk;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Verdict;
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Follows the replicas on one disk from creation to removal, and compares each verdict with the injected damage. */
-final class LifeCycleOracle {
+public final class LifeCycleOracle {
     private static final String LIFE_CYCLE = "LifeCycle";
     private static final String VERDICT = "Verdict";
 
@@ -57,7 +59,7 @@ final class LifeCycleOracle {
     }
 
     /** Runs an action once, when the next replica is created, stopped or removed, or the next deletion is reported. */
-    void onNextChange(Runnable action) {
+    public void onNextChange(Runnable action) {
         trigger = action;
     }
 
@@ -105,7 +107,7 @@ final class LifeCycleOracle {
 
     @SuppressWarnings("ReferenceEquality") // the disk never modifies an array in place
     void onDiskChanged() {
-        byte[] record = disk.keys.durableValue(SharedDisk.HOST_RECORD);
+        byte[] record = disk.keys.durableValue(SharedDisk.hostRecordKey());
         if (record != hostRecord) {
             hostRecord = record;
             List<StoredReplica> before = present;
@@ -134,7 +136,7 @@ final class LifeCycleOracle {
     }
 
     /** A removal must succeed even if the keys cannot be read. They then stay until the store is rebuilt. */
-    boolean mayHaveLeftKeys(ReplicaId id) {
+    public boolean mayHaveLeftKeys(ReplicaId id) {
         return removedUnread.contains(id) && !disk.replica(id).exists();
     }
 
@@ -197,7 +199,7 @@ final class LifeCycleOracle {
     }
 
     /** Checks what {@code storage verify} would report after the run. The host's process is unusable afterwards. */
-    void verifyFiles() {
+    public void verifyFiles() {
         if (disk.keys.files().isUnreadable(new byte[0], new byte[] {-1})) {
             return;
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Checks that a removed host, when it is started again, stops its old replicas and causes no election. */
-record RemovedHostOracle(World world, HostCluster cluster) {
+public record RemovedHostOracle(World world, HostCluster cluster) {
     private static final String REMOVED_HOST = "RemovedHost";
 
     /** No other process of a machine has this number. */
@@ -26,7 +26,7 @@ record RemovedHostOracle(World world, HostCluster cluster) {
     }
 
     /** Starts each removed host from this node on, one after the other. The cluster must be at rest. */
-    void check(int node, Runnable done) {
+    public void check(int node, Runnable done) {
         if (node > cluster.hosts.size()) {
             done.run();
             return;
@@ -76,7 +76,7 @@ record RemovedHostOracle(World world, HostCluster cluster) {
     }
 
     /** The catalog's leader must refuse to remove a stopped host on which the majority of a group depends. */
-    void checkRemovalRule() {
+    public void checkRemovalRule() {
         int leader = cluster.catalogGroup.oracles.leader();
         HostProcess judge = leader == 0 ? null : cluster.host(leader).process;
         for (SimHost host : cluster.hosts) {

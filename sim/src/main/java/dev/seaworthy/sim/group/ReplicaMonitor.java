@@ -34,6 +34,7 @@ import dev.seaworthy.sim.application.StateDescription;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -47,22 +48,22 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Adds the checks of a host to those of the {@link ProtocolMonitor} of one replica in one process. */
-final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener {
+public final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener {
     /** The state of a database is compared with its reference instead. */
     static final StateDigest NO_DIGEST = new StateDigest(0, 0);
 
-    final ReplicaId id;
+    public final ReplicaId id;
     final HostProcess process;
     final GroupGhost group;
     final TurnMonitor turns;
 
-    Digested state = () -> NO_DIGEST;
+    public Digested state = () -> NO_DIGEST;
 
     /** Null unless its state is on disk. */
     DurableNode database;
 
     /** Null unless it has sessions. */
-    HostedApplication application;
+    public HostedApplication application;
 
     /** Null unless it runs a user's state machine in memory, with timers and events. */
     RecordedMachine recorded;
@@ -70,7 +71,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
     /** Null unless it runs a user's state machine in memory. */
     Supplier<StateDescription> description;
 
-    boolean mustThrow;
+    public boolean mustThrow;
     boolean hasThrown;
 
     private final World world;
@@ -109,7 +110,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
         }
     }
 
-    static StateDigest digestOf(List<GroupPlacement> catalog) {
+    public static StateDigest digestOf(List<GroupPlacement> catalog) {
         return new StateDigest(0, catalog.hashCode());
     }
 
@@ -117,7 +118,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
         return process.host().placementsAfter(GroupCatalog.GROUP_ID, Integer.MAX_VALUE);
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return running;
     }
 
@@ -125,7 +126,7 @@ final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipListener 
         return halted;
     }
 
-    long appliedIndex() {
+    public long appliedIndex() {
         return appliedIndex;
     }
 

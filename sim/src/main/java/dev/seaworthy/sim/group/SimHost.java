@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.group.disk.SharedDisk;
 import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -23,35 +24,35 @@ import dev.seaworthy.storage.group.SharedLog;
 import java.nio.ByteBuffer;
 
 /** One machine, through all its processes and disks. */
-final class SimHost implements Node {
+public final class SimHost implements Node {
 
     private static final int INTERRUPTED_START_PERCENT = 10;
     private static final int WRITES_OF_START_MAX = 16;
 
-    final int id;
-    final Machine hardware;
+    public final int id;
+    public final Machine hardware;
 
     /** Decides what crashes leave behind. */
     final DrawSequence draws;
 
-    SharedDisk disk;
-    LifeCycleOracle lifeCycle;
-    HostApplications applications;
+    public SharedDisk disk;
+    public LifeCycleOracle lifeCycle;
+    public HostApplications applications;
 
     /** Null while the machine is down. */
-    HostProcess process;
+    public HostProcess process;
 
     /** Whether its processes run the state machine from which the run upgrades. */
     boolean runsPreviousCode;
 
     /** Whether it runs release 0.3.0, as far as its bundles show. */
-    boolean runsOldRelease;
+    public boolean runsOldRelease;
 
     /** Whether a recovery of the catalog has excluded it. Its replica of the former catalog is not judged. */
-    boolean isFenced;
+    public boolean isFenced;
 
     /** Keeps it from starting. */
-    boolean isLost;
+    public boolean isLost;
 
     private final World world;
     private final HostCluster cluster;
@@ -96,30 +97,30 @@ final class SimHost implements Node {
         start();
     }
 
-    Member member() {
+    public Member member() {
         return disk.member;
     }
 
-    boolean isInService() {
+    public boolean isInService() {
         return inService;
     }
 
-    boolean hasRun() {
+    public boolean hasRun() {
         return starts > 0;
     }
 
-    boolean wasCommissioned() {
+    public boolean wasCommissioned() {
         return commissioned;
     }
 
-    void commission() {
+    public void commission() {
         inService = true;
         commissioned = true;
         world.disturbances().begin(id);
         start();
     }
 
-    void decommission() {
+    public void decommission() {
         terminate();
         stopJoining();
         inService = false;
@@ -133,7 +134,7 @@ final class SimHost implements Node {
         }
     }
 
-    void startAfter(long nanos) {
+    public void startAfter(long nanos) {
         world.after(nanos, this::start);
     }
 
@@ -254,7 +255,7 @@ final class SimHost implements Node {
         }
     }
 
-    void upgradeNow() {
+    public void upgradeNow() {
         boolean wasUp = isUp();
         prepareRestart(true);
         if (wasUp) {
@@ -303,7 +304,7 @@ final class SimHost implements Node {
         new DataLossInjector(world).inject(fault, this, world.draws(RandomStream.DAMAGE, fault.id(), 0));
     }
 
-    boolean toleratesRollback() {
+    public boolean toleratesRollback() {
         return applications.owners().isEmpty()
                 && cluster.groups.values().stream()
                         .allMatch(group -> !group.hasOpened(id)
@@ -335,7 +336,7 @@ final class SimHost implements Node {
         }
     }
 
-    void trace(String what) {
+    public void trace(String what) {
         cluster.trace(id, HostCluster.NO_GROUP, () -> what);
     }
 }

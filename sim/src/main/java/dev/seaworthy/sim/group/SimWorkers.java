@@ -12,7 +12,7 @@ import java.util.List;
  * The disk's threads of one process. A job takes effect at one moment between its submission and its completion, and
  * jobs overtake each other. The end of the process interrupts the pending ones at any write.
  */
-final class SimWorkers implements StorageWorkers {
+public final class SimWorkers implements StorageWorkers {
     private static final int WRITES_OF_JOB_MAX = 8;
     private static final int READS_OF_JOB_MAX = 5;
     private static final int SHORTAGE_PERCENT = 15;
@@ -83,7 +83,7 @@ final class SimWorkers implements StorageWorkers {
         machine.hardware.work().job(draws.between(nanosMax / 8, nanosMax), action);
     }
 
-    boolean isWriting() {
+    public boolean isWriting() {
         return logJobs > 0;
     }
 

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.group.HostBudget;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.world.HostSettings;
 
 /** Limits the runs of a host by counts, and by the time for which slow state machines have blocked its thread. */
 final class TurnBudget implements HostBudget {

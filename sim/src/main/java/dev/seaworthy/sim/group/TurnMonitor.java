@@ -8,6 +8,7 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
+import dev.seaworthy.sim.group.disk.ObservedLog;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.conformance.LogReadOracle;
 import java.nio.ByteBuffer;
@@ -15,7 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Shows the turns and the storage of one replica of a host to its {@link ProtocolMonitor}. */
+/** Shows the turns and the storage of one replica of a host to its {@code ProtocolMonitor}. */
 final class TurnMonitor implements TurnObserver {
 
     private record Write(long ioSeq, long submittedNanos) {}

@@ -1,7 +1,7 @@
 /**
  * Simulates three to five hosts with many Raft groups on shared disks and links. Each host runs the real
  * {@link dev.seaworthy.engine.group.GroupHost} on the real {@link dev.seaworthy.storage.group.GroupStorage}. Start with
- * {@link dev.seaworthy.sim.group.HostCluster}.
+ * {@link dev.seaworthy.sim.group.HostCluster}. Clients and the operator are in {@link dev.seaworthy.sim.group.driver}.
  *
  * <p>Every group, the catalog included, has its own {@link dev.seaworthy.sim.oracle.Oracles}, which read its keys on
  * the shared disks ({@code GroupGhost}, {@code ReplicaMonitor}), and its own history ({@code GroupHistory}). These

@@ -11,6 +11,7 @@ import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.member.storage.NodeStorage;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.HardStateCopies;

@@ -14,6 +14,7 @@ import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.member.storage.NodeStorage;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
@@ -64,7 +65,7 @@ final class SimNode implements Node {
         machine = world.machine(id);
         capabilities = spec.capabilities();
         monitor = new NodeMonitor(this, cluster);
-        storage = new NodeStorage(this, cluster);
+        storage = new NodeStorage(new NodeStorageOwner(this, cluster), world);
         damage = new DiskCorruptionInjector(this, cluster);
         files = new FileLossInjector(world, this, damage);
     }

@@ -13,6 +13,7 @@ import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.group.driver.HostRun;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -79,13 +80,13 @@ class GroupRunTest {
                 fault(2_000, FaultKind.KILL, 3, 8_000),
                 List.of(step(4_000, Kind.CREATE, 1), step(6_000, Kind.DELETE, 1)));
         assertEquals(Optional.empty(), run.run().violation());
-        SimHost host = ((HostCluster) run.cluster()).host(3);
+        SimHost host = ((HostRun) run.cluster()).hosts().host(3);
         assertEquals(GroupStatus.State.DELETED, host.process.host().status(1).state());
 
         host.crash();
 
         assertTrue(host.disk
-                        .open(((HostCluster) run.cluster()).spec, (lane, work, done) -> {})
+                        .open(((HostRun) run.cluster()).hosts().spec, (lane, work, done) -> {})
                         .catalogVersion()
                 >= 2);
     }

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -26,9 +26,8 @@ import java.util.function.Consumer;
  */
 final class QueuedLog implements NodeLog {
 
-    private final SimNode node;
+    private final StorageOwner node;
     private final World world;
-    private final MemberCluster cluster;
     private final NodeStorage storage;
     private final LogDevice device;
     private final MemberLog log;
@@ -48,14 +47,13 @@ final class QueuedLog implements NodeLog {
 
     private long timerNanos = Long.MAX_VALUE;
 
-    QueuedLog(SimNode node, MemberCluster cluster, LogDevice device, DurableLogStore store) {
+    QueuedLog(StorageOwner node, World world, LogDevice device, DurableLogStore store) {
         this.node = node;
-        this.cluster = cluster;
-        world = cluster.world;
+        this.world = world;
         this.device = device;
-        storage = node.storage;
+        storage = node.storage();
         StorageLimits limits = limits(world.scenario().disk());
-        marks = new MarkOracle(node.id, storage.disk(), limits.markNanos(), world);
+        marks = new MarkOracle(node.id(), storage.disk(), limits.markNanos(), world);
         log = new MemberLog(
                 new MemberLog.Disk(store, new DeviceLog(), this::startJob, storage::usableBytes), limits, results::add);
         setTimer(LogDevice.POLL_NANOS);
@@ -190,7 +188,7 @@ final class QueuedLog implements NodeLog {
         long written = storage.disk().written();
         Runnable end = () -> {
             running = false;
-            cluster.logLoad.check(node);
+            node.checkLogLoad();
             syncingWrites = 0;
             marks.onJobEnded(world.now());
             complete(done);
@@ -200,7 +198,7 @@ final class QueuedLog implements NodeLog {
         } else if (storage.disk().requestedSyncs() > syncsBefore) {
             storage.work().sync(0, () -> {
                 storage.disk().syncThrough(written);
-                cluster.oracles.onDurable(node.id);
+                node.oracles().onDurable(node.id());
                 end.run();
             });
         } else {

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.disk;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
@@ -7,6 +7,7 @@ import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
 import dev.seaworthy.sim.disk.Volume;
+import dev.seaworthy.sim.world.HostSettings;
 import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
@@ -25,27 +26,25 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The disk of one host, through all its processes. A replaced disk is another instance. */
-final class SharedDisk {
-    /** The record that changes whenever a replica is created or removed. */
-    static final byte[] HOST_RECORD = {'V'};
+public final class SharedDisk {
 
-    final Member member;
+    public final Member member;
 
     /** A job takes effect at one moment of its duration, so its syncs take no time of their own. */
-    final SimDisk keys = SimDisk.withImmediateSyncs();
+    public final SimDisk keys = SimDisk.withImmediateSyncs();
 
-    final SimBlobs blobs;
-    final Volume volume;
+    public final SimBlobs blobs;
+    public final Volume volume;
 
     /** That of the newest process. */
-    SpaceBudget budget;
+    public SpaceBudget budget;
 
     private final Map<ReplicaId, StoredReplica> replicas = new LinkedHashMap<>();
 
     private SharedLog log;
     private boolean isRebuildRequested;
 
-    final RebuildPolicy.Request rebuildRequest = new RebuildPolicy.Request() {
+    public final RebuildPolicy.Request rebuildRequest = new RebuildPolicy.Request() {
         @Override
         public boolean isSet() {
             return isRebuildRequested;
@@ -57,7 +56,7 @@ final class SharedDisk {
         }
     };
 
-    SharedDisk(Machine machine, Member member, Configuration hosts) {
+    public SharedDisk(Machine machine, Member member, Configuration hosts) {
         volume = machine.replaceDisk(keys);
         blobs = volume.blobs();
         this.member = member;
@@ -68,18 +67,23 @@ final class SharedDisk {
         keys.files().writeTable();
     }
 
-    StoredReplica replica(ReplicaId id) {
+    /** The key of the record that changes whenever a replica is created or removed. */
+    public static byte[] hostRecordKey() {
+        return new byte[] {'V'};
+    }
+
+    public StoredReplica replica(ReplicaId id) {
         return replicas.computeIfAbsent(id, key -> new StoredReplica(this, id));
     }
 
     /** The replicas that are durably registered. */
-    List<StoredReplica> registered() {
+    public List<StoredReplica> registered() {
         owners(StoredReplica.REGISTRY).forEach(this::replica);
         return replicas.values().stream().filter(StoredReplica::exists).toList();
     }
 
     /** The replicas that have keys of this kind. */
-    List<ReplicaId> owners(byte kind) {
+    public List<ReplicaId> owners(byte kind) {
         return keys.keys(new byte[] {kind}, new byte[] {(byte) (kind + 1)}).stream()
                 .map(key -> StoredReplica.ownerOf(key, member.nodeId()))
                 .distinct()
@@ -87,7 +91,7 @@ final class SharedDisk {
     }
 
     /** @throws StoreException if the storage refuses the data, or an injected error interrupts it */
-    GroupStorage open(HostSettings spec, StorageWorkers workers) {
+    public GroupStorage open(HostSettings spec, StorageWorkers workers) {
         return volume.open((store, snapshots) -> {
             log = SharedLog.open(store, keys.slots(), member, store.verdict(), spec.markSync())
                     .withPacks(spec.hosts().packBytesMax());
@@ -97,12 +101,12 @@ final class SharedDisk {
     }
 
     /** That of the newest process. */
-    SharedLog log() {
+    public SharedLog log() {
         return log;
     }
 
     /** The newest process closes its files, because it stops or has halted. One that is killed does not. */
-    void onClosing() {
+    public void onClosing() {
         RebuildPolicy.onClosing(log, rebuildRequest);
     }
 
@@ -112,7 +116,7 @@ final class SharedDisk {
      * @param losing gets each replica that the copy lacks, before its keys are gone
      * @throws StoreException if the damage affects the whole host, or the disk is full
      */
-    void rebuild(HostSettings spec, Consumer<StoredReplica> losing) {
+    public void rebuild(HostSettings spec, Consumer<StoredReplica> losing) {
         SimDisk copy = SimDisk.withImmediateSyncs();
         copy.setFull(volume.usableBytes() == 0);
         try (SimStore source = keys.open();
@@ -135,14 +139,14 @@ final class SharedDisk {
     }
 
     /** Whether the disk has no space for a copy, or the damaged block has keys that are needed to find the replicas. */
-    boolean mayFailRebuild() {
+    public boolean mayFailRebuild() {
         return volume.usableBytes() == 0
                 || keys.files().isUnreadable(new byte[] {StoredReplica.LOG + 1}, new byte[] {StoredReplica.SLOTS})
-                || keys.files().isUnreadable(HOST_RECORD, new byte[] {-1});
+                || keys.files().isUnreadable(hostRecordKey(), new byte[] {-1});
     }
 
     /** Runs a tool on the files of the stopped host. Throws as {@link #open} does. */
-    <T> T openStopped(HostSettings spec, Function<StoppedHost, T> tool) {
+    public <T> T openStopped(HostSettings spec, Function<StoppedHost, T> tool) {
         return volume.open((store, snapshots) -> tool.apply(new StoppedHost(
                 SharedLog.open(store, keys.slots(), member, store.verdict(), MarkSync.BEFORE_ACKNOWLEDGING)
                         .withPacks(spec.hosts().packBytesMax()),
@@ -150,7 +154,7 @@ final class SharedDisk {
     }
 
     /** What a process does last before it exits in an orderly way. */
-    void syncMark() {
+    public void syncMark() {
         volume.disarm();
         log.syncMark();
     }

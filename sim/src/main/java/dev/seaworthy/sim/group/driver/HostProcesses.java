@@ -1,9 +1,13 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.HostProcess;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.service.Processes;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
@@ -8,6 +8,9 @@ import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.HostStep;

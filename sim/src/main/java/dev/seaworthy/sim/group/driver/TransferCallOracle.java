@@ -1,10 +1,12 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.served.ServedHosts;
 import dev.seaworthy.sim.world.World;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
@@ -6,6 +6,8 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.SimHost;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
@@ -12,6 +12,9 @@ import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.durable.RestoreOracle;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.HostProcess;
 import dev.seaworthy.storage.remedy.RefusalException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

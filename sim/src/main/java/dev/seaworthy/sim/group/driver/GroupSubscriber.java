@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.retry.EventCursor;
@@ -6,6 +6,8 @@ import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.sim.application.PublishedEvents;
 import dev.seaworthy.sim.application.PublishingMachine;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.World;

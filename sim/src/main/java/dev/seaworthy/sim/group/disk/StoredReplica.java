@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.disk;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What a power failure would leave of one replica, read from its keys on the shared disk. */
-final class StoredReplica {
-    static final byte LOG = 'G';
-    static final byte REGISTRY = 'R';
-    static final byte SLOTS = 'S';
-    static final int PREFIX_BYTES = 1 + 2 * Long.BYTES;
+public final class StoredReplica {
+    public static final byte LOG = 'G';
+    public static final byte REGISTRY = 'R';
+    public static final byte SLOTS = 'S';
+    public static final int PREFIX_BYTES = 1 + 2 * Long.BYTES;
 
-    final ReplicaId id;
-    final StoredLog log;
+    public final ReplicaId id;
+    public final StoredLog log;
 
     private final SharedDisk disk;
     private final byte[] registryKey;
@@ -47,17 +47,17 @@ final class StoredReplica {
     }
 
     /** The replica to which a key of the kind {@link #LOG}, {@link #REGISTRY} or {@link #SLOTS} belongs. */
-    static ReplicaId ownerOf(byte[] key, long nodeId) {
+    public static ReplicaId ownerOf(byte[] key, long nodeId) {
         ByteBuffer in = ByteBuffer.wrap(key, 1, PREFIX_BYTES - 1);
         return new ReplicaId(in.getLong(), new Member(nodeId, in.getLong()));
     }
 
-    boolean exists() {
+    public boolean exists() {
         return disk.keys.durableValue(registryKey) != null;
     }
 
     /** The keys of its log and of its hard state. */
-    List<byte[]> keys() {
+    public List<byte[]> keys() {
         List<byte[]> keys = new ArrayList<>();
         for (byte[] prefix : List.of(logPrefix, prefix(SLOTS, id))) {
             keys.addAll(disk.keys.keys(prefix, StoredLog.join(prefix, new byte[] {-1})));
@@ -66,17 +66,17 @@ final class StoredReplica {
     }
 
     /** Whether a damaged block lies among its keys. */
-    boolean isUnreadable() {
+    public boolean isUnreadable() {
         return Stream.of(logPrefix, prefix(SLOTS, id))
                 .anyMatch(prefix -> disk.keys.files().isUnreadable(prefix, StoredLog.join(prefix, new byte[] {-1})));
     }
 
-    String blobPrefix() {
+    public String blobPrefix() {
         return Long.toString(id.groupId(), Character.MAX_RADIX) + "-"
                 + Long.toString(id.member().diskId(), Character.MAX_RADIX) + "-";
     }
 
-    boolean holds(SnapshotMeta snapshot) {
+    public boolean holds(SnapshotMeta snapshot) {
         return disk.blobs.isDurable(blobPrefix() + SnapshotArchive.nameOf(snapshot));
     }
 }

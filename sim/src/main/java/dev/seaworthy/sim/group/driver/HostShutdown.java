@@ -1,9 +1,13 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ShutdownSequence;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.FailoverOracle;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.HostProcess;
 import dev.seaworthy.sim.world.SimShutdown;
 import dev.seaworthy.sim.world.World;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.group.GroupRequests;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -8,6 +8,9 @@ import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.client.Script;
+import dev.seaworthy.sim.group.CallMonitor;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.served.ClientPort;
 import dev.seaworthy.sim.group.served.HostCall;
 import dev.seaworthy.sim.group.served.SimGroupClient;

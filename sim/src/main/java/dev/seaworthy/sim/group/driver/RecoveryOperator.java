@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
@@ -25,6 +25,9 @@ import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.sim.durable.FileImage;
 import dev.seaworthy.sim.durable.Workspace;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.HostProcess;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.group.served.DirectConnection;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.StoreException;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.world;
 
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
@@ -9,8 +9,9 @@ import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.Objects;
 
 /** A scenario's settings in the types of production. */
-record HostSettings(HostSpec hosts, HostOptions options, StorageLimits storage, MarkSync markSync, long frameNanos) {
-    static HostSettings of(Scenario scenario) {
+public record HostSettings(
+        HostSpec hosts, HostOptions options, StorageLimits storage, MarkSync markSync, long frameNanos) {
+    public static HostSettings of(Scenario scenario) {
         HostSpec hosts = scenario.hosts();
         HostOptions options = hosts.options(scenario.limits(), scenario.replica());
         Long markNanos = scenario.disk().markNanos();
@@ -34,7 +35,7 @@ record HostSettings(HostSpec hosts, HostOptions options, StorageLimits storage, 
                 scenario.network().delayMaxNanos());
     }
 
-    Limits limits() {
+    public Limits limits() {
         return options.limits();
     }
 }

@@ -1,10 +1,10 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.LogStore;
 
 /** The log of one process, in virtual time. */
-interface NodeLog extends LogStore {
+public interface NodeLog extends LogStore {
     /** The last index that was reported durable to the process, or that it has found at its start. */
     long acknowledgedIndex();
 

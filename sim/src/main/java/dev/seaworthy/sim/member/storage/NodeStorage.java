@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
@@ -47,16 +47,15 @@ import java.util.stream.Stream;
  * A machine's disk, on which each of its processes opens the same log store and snapshot archive as in production. Not
  * thread safe.
  */
-final class NodeStorage {
+public final class NodeStorage {
 
     private static final byte[] FIRST_ENTRY = KeyLayout.entryKey(0);
     private static final byte[] AFTER_ENTRIES = KeyLayout.entryKey(Long.MAX_VALUE);
 
-    private final SimNode node;
+    private final StorageOwner node;
     private final World world;
-    private final MemberCluster cluster;
     private final Machine machine;
-    final DiskFaultInjector errors;
+    public final DiskFaultInjector errors;
 
     private SimDisk disk;
     private StoredLog durable;
@@ -65,33 +64,32 @@ final class NodeStorage {
     private NodeLog log;
     private SnapshotArchive archive;
 
-    NodeStorage(SimNode node, MemberCluster cluster) {
+    public NodeStorage(StorageOwner node, World world) {
         this.node = node;
-        this.cluster = cluster;
-        world = cluster.world;
-        machine = world.machine(node.id);
+        this.world = world;
+        machine = world.machine(node.id());
         replaceDisk();
         errors = new DiskFaultInjector(node, world);
     }
 
-    DiskQueue work() {
+    public DiskQueue work() {
         return machine.work();
     }
 
-    NodeLog log() {
+    public NodeLog log() {
         return log;
     }
 
-    SnapshotStore snapshotStore() {
-        return new NodeSnapshots(node, cluster, archive);
+    public SnapshotStore snapshotStore() {
+        return new NodeSnapshots(node, world, archive);
     }
 
-    long usableBytes() {
+    public long usableBytes() {
         return machine.volume().usableBytes();
     }
 
     /** Initializes an empty disk, durably. */
-    void format(Configuration initial) {
+    public void format(Configuration initial) {
         try (var fresh = disk.open()) {
             DurableLogStore.init(fresh, disk.slots(), initial);
             disk.syncThrough(disk.written());
@@ -101,9 +99,8 @@ final class NodeStorage {
     }
 
     /** Replaces the disk with an empty one. */
-    void replaceDisk() {
-        BackingStore backing =
-                cluster.backingStores.create(node.id, node.member().diskId());
+    public void replaceDisk() {
+        BackingStore backing = node.newBackingStore();
         boolean fits = world.scenario().disk().store() == null || backing != null && backing.holdsPacks();
         disk = SimDisk.withDeferredSyncs(fits ? backing : null);
         machine.replaceDisk(disk);
@@ -115,7 +112,7 @@ final class NodeStorage {
      *
      * @throws StoreException if the data on the disk is unusable
      */
-    Restored open() {
+    public Restored open() {
         try {
             return machine.volume().open(this::open);
         } catch (DamagedStoreException refused) {
@@ -123,7 +120,7 @@ final class NodeStorage {
                 throw refused;
             }
             // The refusal must have changed nothing, so a sound copy of the table is a complete repair.
-            world.emit(() -> new MachineEvent.StartRefused(node.id, refused.reason()));
+            world.emit(() -> new MachineEvent.StartRefused(node.id(), refused.reason()));
             machine.endProcess();
             disk.files().restoreTable();
             return open();
@@ -140,11 +137,9 @@ final class NodeStorage {
                 : new PackedStore(opened, 2 * spec.store().blockBytes());
         store = DurableLogStore.open(entries, disk.slots(), opened.verdict(), markSync, loadedBytesMax);
         Restored restored = store.restored();
-        LogDevice device = new LogDevice(node, cluster, store, restored.lastIndex());
+        LogDevice device = new LogDevice(node, world, store, restored.lastIndex());
 
-        log = spec.mergeBytesMax() == null
-                ? new UnqueuedLog(node, device)
-                : new QueuedLog(node, cluster, device, store);
+        log = spec.mergeBytesMax() == null ? new UnqueuedLog(node, device) : new QueuedLog(node, world, device, store);
         archive = new SnapshotArchive(blobs);
         verifyNewestSnapshot();
         archive.keepSnapshotOf(restored);
@@ -152,7 +147,7 @@ final class NodeStorage {
     }
 
     /** Opens the data as {@code recover} does. */
-    IntactCopy readOffline(Optional<Path> database) {
+    public IntactCopy readOffline(Optional<Path> database) {
         Restored restored = open();
         Optional<SnapshotMeta> snapshot = Optional.ofNullable(restored.start()).map(LogStart::snapshot);
         return new IntactCopy(
@@ -169,7 +164,7 @@ final class NodeStorage {
     }
 
     /** Makes the first snapshot and batch of a formatted disk durable. */
-    void writeOffline(Function<SnapshotArchive, StorageBatch> content) {
+    public void writeOffline(Function<SnapshotArchive, StorageBatch> content) {
         open();
         store.write(content.apply(archive));
         machine.volume().completeSyncs();
@@ -189,7 +184,7 @@ final class NodeStorage {
     }
 
     /** The process exits. */
-    void close() {
+    public void close() {
         try {
             store.close();
         } catch (InjectedErrorException lastSync) {
@@ -199,27 +194,27 @@ final class NodeStorage {
         archive.close();
     }
 
-    void onProcessEnded() {
+    public void onProcessEnded() {
         store = null;
         archive = null;
         errors.onProcessEnded();
     }
 
-    SimDisk disk() {
+    public SimDisk disk() {
         return disk;
     }
 
     /** What would survive a power failure now. */
-    StoredLog durable() {
+    public StoredLog durable() {
         return durable;
     }
 
-    SimBlobs blobs() {
+    public SimBlobs blobs() {
         return machine.volume().blobs();
     }
 
     /** Why a process would refuse to start now; null if it would start. The disk cannot be used afterwards. */
-    String refusal() {
+    public String refusal() {
         try {
             Restored restored = open();
             if (restored.start() != null) {
@@ -237,35 +232,35 @@ final class NodeStorage {
     }
 
     /** Lets the process, if there is one, check for space. */
-    void checkFreeSpace() {
+    public void checkFreeSpace() {
         if (store != null) {
             log.checkFreeSpace();
         }
     }
 
     /** What opening found out about the state of the data. */
-    Verdict verdict() {
+    public Verdict verdict() {
         return store.verdict();
     }
 
     /** The index of the first entry of the log on the disk; greater than {@link #lastIndex} if the log is empty. */
-    long firstIndex() {
+    public long firstIndex() {
         return durable.base() + 1;
     }
 
     /** The index of the last entry on the disk; 0 if there is none. */
-    long lastIndex() {
+    public long lastIndex() {
         byte[] key = disk.lastKey(FIRST_ENTRY, AFTER_ENTRIES);
         return key == null ? 0 : KeyLayout.indexOf(key);
     }
 
     /** No entry after this index was reported durable to the newest process, or found by it. */
-    long acknowledgedIndex() {
+    public long acknowledgedIndex() {
         return log == null ? 0 : log.acknowledgedIndex();
     }
 
     /** The last index of the newest batch that has a durable mark. */
-    long markedIndex() {
+    public long markedIndex() {
         return Stream.of(Slot.MARK_A, Slot.MARK_B)
                 .map(slot -> DurabilityMark.decodeOrNull(disk.durableValue(slot)))
                 .filter(Objects::nonNull)
@@ -275,7 +270,7 @@ final class NodeStorage {
     }
 
     /** Damages the log by erasing the entries from {@code index} (inclusive) on. */
-    void loseFrom(long index) {
+    public void loseFrom(long index) {
         disk.erase(KeyLayout.entryKey(index), AFTER_ENTRIES);
     }
 }

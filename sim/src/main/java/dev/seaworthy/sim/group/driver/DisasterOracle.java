@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
@@ -17,6 +17,10 @@ import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.sim.durable.RestoreOracle;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.ReplicaMonitor;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

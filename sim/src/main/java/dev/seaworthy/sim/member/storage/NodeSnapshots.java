@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Digest;
@@ -34,9 +34,8 @@ import java.io.InputStream;
 final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     private static final FailureSignature UNSOUND = new FailureSignature("Snapshot", "UNSOUND_WITHOUT_FAULT");
 
-    private final SimNode node;
+    private final StorageOwner node;
     private final World world;
-    private final MemberCluster cluster;
     private final SimBlobs blobs;
     private final DiskQueue work;
     private final DiskFaultInjector errors;
@@ -58,17 +57,16 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     /** Whether a fault has affected the snapshot that is being received. */
     private boolean excused;
 
-    NodeSnapshots(SimNode node, MemberCluster cluster, SnapshotArchive archive) {
+    NodeSnapshots(StorageOwner node, World world, SnapshotArchive archive) {
         this.node = node;
-        this.cluster = cluster;
-        world = cluster.world;
-        blobs = node.storage.blobs();
-        work = node.storage.work();
-        errors = node.storage.errors;
-        space = world.scenario().disk().limitsSnapshots() ? node.storage::usableBytes : SpaceGauge.UNLIMITED;
+        this.world = world;
+        blobs = node.storage().blobs();
+        work = node.storage().work();
+        errors = node.storage().errors;
+        space = world.scenario().disk().limitsSnapshots() ? node.storage()::usableBytes : SpaceGauge.UNLIMITED;
         StorageLimits limits = QueuedLog.limits(world.scenario().disk());
         SpaceBudget budget = new SpaceBudget(space, limits);
-        world.machine(node.id).watchBudget("snapshots", budget::reservedBytes);
+        world.machine(node.id()).watchBudget("snapshots", budget::reservedBytes);
         jobs = new SnapshotJobs(this::startJob, budget, limits, space);
         snapshots = new ReplicaSnapshots(jobs, archive, budget.transferFloorBytes(), this);
     }
@@ -142,7 +140,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
 
     @Override
     public void read(SnapshotMeta snapshot, long offset, int bytes) {
-        world.emit(() -> new DiskEvent.Step(node.id, "reads its snapshot from byte " + offset + " on"));
+        world.emit(() -> new DiskEvent.Step(node.id(), "reads its snapshot from byte " + offset + " on"));
         blobs.failNextRead(errors.failsRead());
         readIdentity = identityOf(snapshot) + offset;
         snapshots.read(snapshot, offset, bytes);
@@ -174,7 +172,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     public void drop(SnapshotMeta snapshot) {
         snapshots.drop(snapshot);
         if (!failed) {
-            cluster.onEvent(TriggerEvent.SNAPSHOT_DELETED, node.id);
+            node.onEvent(TriggerEvent.SNAPSHOT_DELETED);
         }
     }
 
@@ -192,7 +190,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
             errors.onFailure(FaultKind.SNAPSHOT_ERROR, thrown.cause());
         } else if (result instanceof StorageResult.SnapshotCancelled) {
             work.after(0, () -> {
-                node.monitor.snapshotCancelled();
+                node.onSnapshotCancelled();
                 deliver(result);
             });
         } else {
@@ -204,8 +202,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
         SnapshotMeta snapshot = result.snapshot();
         sync(snapshot, () -> {
             world.states().snapshot(snapshot.last().index(), saved);
-            cluster.oracles.onSnapshotSaved(node.id, snapshot);
-            node.monitor.snapshotSaved(snapshot);
+            node.onSnapshotSaved(snapshot);
             deliver(result);
         });
     }
@@ -216,14 +213,14 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
             requireExcuse(result.snapshot());
         }
         sync(result.snapshot(), () -> {
-            cluster.oracles.onSnapshotReceived(node.id, result.snapshot(), result.sound());
+            node.oracles().onSnapshotReceived(node.id(), result.snapshot(), result.sound());
             deliver(result);
         });
     }
 
     private void sync(SnapshotMeta snapshot, Runnable then) {
         long operations = blobs.operations();
-        cluster.onEvent(TriggerEvent.SNAPSHOT_WRITTEN, node.id);
+        node.onEvent(TriggerEvent.SNAPSHOT_WRITTEN);
         work.sync(identityOf(snapshot), () -> {
             blobs.syncThrough(operations);
             then.run();
@@ -242,10 +239,10 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     @Override
     public void onChunk(SnapshotMeta snapshot, boolean stored) {
         if (stored) {
-            cluster.onEvent(TriggerEvent.CHUNK_STORED, node.id);
+            node.onEvent(TriggerEvent.CHUNK_STORED);
         } else {
             world.emit(() -> new DiskEvent.Step(
-                    node.id,
+                    node.id(),
                     "drops a chunk of the snapshot of index " + snapshot.last().index()));
             requireExcuse(snapshot);
         }
@@ -253,7 +250,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
 
     @Override
     public void onSavePostponed() {
-        world.emit(() -> new DiskEvent.Step(node.id, "postpones its snapshot of index " + saveIndex));
+        world.emit(() -> new DiskEvent.Step(node.id(), "postpones its snapshot of index " + saveIndex));
     }
 
     private boolean lacksResources() {
@@ -262,10 +259,10 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
 
     /** The leader sends the snapshot again, which would hide chunks that are wrong or out of order. */
     private void requireExcuse(SnapshotMeta snapshot) {
-        if (!excused && cluster.judgesCause(UNSOUND)) {
+        if (!excused && node.judgesCause(UNSOUND)) {
             world.report(
                     UNSOUND,
-                    node.place(),
+                    "n" + node.id(),
                     " cannot use the snapshot of index " + snapshot.last().index() + ", although no fault affected it");
         }
     }

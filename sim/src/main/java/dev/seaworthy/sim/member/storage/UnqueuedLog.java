@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.StorageBatch;
@@ -16,7 +16,7 @@ import java.util.ArrayDeque;
 final class UnqueuedLog implements NodeLog {
     private record Submitted(StorageBatch batch, long localNanos) {}
 
-    private final SimNode node;
+    private final StorageOwner node;
     private final NodeStorage storage;
     private final LogDevice device;
     private final ArrayDeque<Submitted> waiting = new ArrayDeque<>();
@@ -24,10 +24,10 @@ final class UnqueuedLog implements NodeLog {
     private DiskCondition condition = DiskCondition.OK;
     private boolean refused;
 
-    UnqueuedLog(SimNode node, LogDevice device) {
+    UnqueuedLog(StorageOwner node, LogDevice device) {
         this.node = node;
         this.device = device;
-        storage = node.storage;
+        storage = node.storage();
     }
 
     @Override

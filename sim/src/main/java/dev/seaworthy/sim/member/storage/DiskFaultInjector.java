@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.sim.disk.InjectedErrorException;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -6,9 +6,9 @@ import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.StoreException;
 
 /** The errors that lie in wait for a machine's process on its disk. Not thread safe. */
-final class DiskFaultInjector {
+public final class DiskFaultInjector {
 
-    private final SimNode node;
+    private final StorageOwner node;
     private final World world;
     private boolean failsRead;
     private boolean lostRead;
@@ -16,18 +16,18 @@ final class DiskFaultInjector {
     /** Whether the running process has met an injected error; whatever it asks of its disk then fails as well. */
     private boolean errorHit;
 
-    DiskFaultInjector(SimNode node, World world) {
+    DiskFaultInjector(StorageOwner node, World world) {
         this.node = node;
         this.world = world;
     }
 
     /** Sets whether the next read of entries or of a snapshot fails. */
-    void failNextRead(boolean fails) {
+    public void failNextRead(boolean fails) {
         failsRead = fails;
     }
 
     /** Whether an injected error has kept the running process from restoring a snapshot. */
-    boolean lostRead() {
+    public boolean lostRead() {
         return lostRead;
     }
 
@@ -38,7 +38,7 @@ final class DiskFaultInjector {
             world.report(
                     "Disk",
                     "ERROR_WITHOUT_FAULT",
-                    node.place(),
+                    "n" + node.id(),
                     " has a disk error that no fault caused: ",
                     e.getMessage());
         }

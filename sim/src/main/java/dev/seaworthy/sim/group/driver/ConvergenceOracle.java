@@ -1,9 +1,15 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.HostProcess;
+import dev.seaworthy.sim.group.ReplicaMonitor;
+import dev.seaworthy.sim.group.SimHost;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.disk;
 
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.StorageBatch;
@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
  *
  * @param onRead gets the first index
  */
-record ObservedLog(LogStore log, Consumer<StorageBatch> onSubmit, LongConsumer onRead) implements LogStore {
+public record ObservedLog(LogStore log, Consumer<StorageBatch> onSubmit, LongConsumer onRead) implements LogStore {
     @Override
     public void submit(StorageBatch batch) {
         onSubmit.accept(batch);

@@ -1,10 +1,12 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.group.served.HostCall;
 import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.group.served.JoinRequests;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
@@ -6,6 +6,7 @@ import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.member;
+package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.DiskCondition;
@@ -22,22 +22,20 @@ final class LogDevice {
     static final long POLL_NANOS = 5_000_000;
 
     private final LogReadOracle reads;
-    private final SimNode node;
+    private final StorageOwner node;
     private final World world;
-    private final MemberCluster cluster;
     private final NodeStorage storage;
     private final DurableLogStore store;
     private long acknowledgedIndex;
 
     /** @param foundIndex the last index of the log when it was opened */
-    LogDevice(SimNode node, MemberCluster cluster, DurableLogStore store, long foundIndex) {
+    LogDevice(StorageOwner node, World world, DurableLogStore store, long foundIndex) {
         this.node = node;
-        this.cluster = cluster;
-        world = cluster.world;
+        this.world = world;
         this.store = store;
-        storage = node.storage;
+        storage = node.storage();
         acknowledgedIndex = foundIndex;
-        reads = new LogReadOracle(node.id, world.scenario().nodes(), cluster.judgesCauses() ? world : ignored -> {});
+        reads = new LogReadOracle(node.id(), world.scenario().nodes(), node.judgesCauses() ? world : ignored -> {});
     }
 
     long acknowledgedIndex() {
@@ -45,15 +43,17 @@ final class LogDevice {
     }
 
     void onSubmitted(StorageBatch batch) {
-        reads.written(node.core().configuration().members());
-        world.emit(() -> StoredEntries.submitted(node.id, batch, cluster.history::describe));
+        reads.written(node.replica().core().configuration().members());
+        world.emit(() -> StoredEntries.submitted(node.id(), batch, node.history()::describe));
     }
 
     /** The replica asks for entries. */
     void readRequested(long firstIndex) {
-        world.emit(() -> new DiskEvent.Step(node.id, "reads its log from entry " + firstIndex + " on"));
+        world.emit(() -> new DiskEvent.Step(node.id(), "reads its log from entry " + firstIndex + " on"));
         reads.requested(
-                node.core().term(), firstIndex, node.core().configuration().members());
+                node.replica().core().term(),
+                firstIndex,
+                node.replica().core().configuration().members());
     }
 
     /** Runs {@code then} when a read has taken its time. */
@@ -78,7 +78,7 @@ final class LogDevice {
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException | AssertionError brokenContract) {
-            world.emit(() -> new DiskEvent.BatchRefused(node.id, batch.ioSeq()));
+            world.emit(() -> new DiskEvent.BatchRefused(node.id(), batch.ioSeq()));
             throw brokenContract;
         }
     }
@@ -91,24 +91,24 @@ final class LogDevice {
         long identity = (long) batch.entries().size() << 1 | (batch.hardState() == null ? 0 : 1);
         long written = storage.disk().written();
         long ioSeq = batch.ioSeq();
-        cluster.onEvent(TriggerEvent.SYNC_STARTED, node.id);
+        node.onEvent(TriggerEvent.SYNC_STARTED);
         storage.work().sync(identity, () -> {
             storage.disk().syncThrough(written);
             if (!batch.entries().isEmpty()) {
                 acknowledgedIndex =
                         batch.entries().get(batch.entries().size() - 1).index();
             }
-            cluster.oracles.onDurable(node.id);
-            world.emit(
-                    () -> StoredEntries.synced(node.id, ioSeq, storage.durable().hardState()));
-            node.monitor.protocol.conformance().onSynced(submittedNanos);
+            node.oracles().onDurable(node.id());
+            world.emit(() ->
+                    StoredEntries.synced(node.id(), ioSeq, storage.durable().hardState()));
+            node.onSynced(submittedNanos);
             onDurable.run();
-            cluster.onEvent(TriggerEvent.SYNC_DONE, node.id);
+            node.onEvent(TriggerEvent.SYNC_DONE);
         });
     }
 
     void report(DiskCondition condition) {
-        world.emit(() -> new DiskEvent.Step(node.id, "notices that its disk is " + condition.name()));
+        world.emit(() -> new DiskEvent.Step(node.id(), "notices that its disk is " + condition.name()));
         node.replica().diskCondition(condition);
     }
 }

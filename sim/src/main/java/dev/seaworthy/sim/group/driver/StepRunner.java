@@ -1,7 +1,12 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.HostProcess;
+import dev.seaworthy.sim.group.ReplicaMonitor;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;

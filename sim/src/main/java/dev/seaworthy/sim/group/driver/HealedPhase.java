@@ -1,6 +1,9 @@
-package dev.seaworthy.sim.group;
+package dev.seaworthy.sim.group.driver;
 
-import dev.seaworthy.sim.group.ConvergenceOracle.Defect;
+import dev.seaworthy.sim.group.GroupGhost;
+import dev.seaworthy.sim.group.HostCluster;
+import dev.seaworthy.sim.group.RemovedHostOracle;
+import dev.seaworthy.sim.group.driver.ConvergenceOracle.Defect;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;

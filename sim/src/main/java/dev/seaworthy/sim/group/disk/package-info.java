@@ -1,0 +1,5 @@
+/**
+ * The disk that the replicas of a host share, and what a power failure would leave of each. It runs production's shared
+ * log, and knows nothing of processes or oracles. Start with {@link dev.seaworthy.sim.group.disk.SharedDisk}.
+ */
+package dev.seaworthy.sim.group.disk;
