@@ -35,7 +35,9 @@ public interface GroupApplication {
          */
         GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks);
 
-        /** The log of a replica has been durably removed, so its other data can be deleted. */
+        /**
+         * The log of a retired replica has been durably removed or was never created, so its other data can be deleted.
+         */
         default void delete(ReplicaId replica) {}
 
         /**

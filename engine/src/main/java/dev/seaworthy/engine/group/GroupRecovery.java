@@ -8,7 +8,6 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -267,22 +266,14 @@ public final class GroupRecovery {
                                             groupId, id.member().diskId())) {
                                 reconciler.createRestored(id, snapshot, () -> listener.accept(Optional.empty()));
                             } else {
-                                discard(id, snapshot);
+                                host.ports.storage().discardImage(id, snapshot);
+                                reconciler.onRestoreAbandoned(id);
                                 listener.accept(changed);
                             }
                         },
-                        failure -> listener.accept(Optional.of(failure)));
-    }
-
-    private void discard(ReplicaId id, SnapshotMeta snapshot) {
-        host.ports.storage().discardImage(id, snapshot);
-        GroupPlacement placement = catalog.placement(id.groupId());
-        // After a move, the replica may be created without the image. Its removal then deletes its database.
-        boolean isAssigned = placement != null
-                && placement.replicaOn(host.self) != null
-                && placement.replicaOn(host.self).member().equals(id.member());
-        if (!isAssigned && storedReplicaId(id.groupId()) != id.member().diskId()) {
-            host.ports.applications().delete(id);
-        }
+                        failure -> {
+                            reconciler.onRestoreAbandoned(id);
+                            listener.accept(Optional.of(failure));
+                        });
     }
 }

@@ -30,6 +30,9 @@ final class Reconciler {
     /** The number of removals and deletions that are not durable yet, by group. */
     private final TreeMap<Long, Integer> removing = new TreeMap<>();
 
+    /** The replicas whose restore has ended without creating them. They may have a database nevertheless. */
+    private final List<ReplicaId> abandoned = new ArrayList<>(0);
+
     /** @param changed the groups whose placement has changed, which the catalog adds */
     Reconciler(HostContext host, GroupCatalog catalog, TreeSet<Long> changed, GroupMover mover) {
         this.host = host;
@@ -83,6 +86,7 @@ final class Reconciler {
     }
 
     private void reconcile(long groupId) {
+        deleteAbandoned();
         GroupPlacement placement = catalog.placement(groupId);
         GroupPlacement.Assignment assigned = placement == null ? null : placement.replicaOn(host.self);
         Group existing = host.groups.get(groupId);
@@ -125,6 +129,27 @@ final class Reconciler {
             then.run();
         });
         mover.track(id.groupId(), true);
+    }
+
+    /** A restore has not created its replica. A repeated recovery may read its files, until the catalog retires it. */
+    void onRestoreAbandoned(ReplicaId id) {
+        abandoned.add(id);
+        deleteAbandoned();
+    }
+
+    private void deleteAbandoned() {
+        for (ReplicaId id : List.copyOf(abandoned)) {
+            GroupPlacement placement = catalog.placement(id.groupId());
+            GroupPlacement.Assignment assigned = placement == null ? null : placement.replicaOn(host.self);
+            Group existing = host.groups.get(id.groupId());
+            if (existing != null && existing.id.equals(id)) {
+                // After a move, it was created without the image. Its removal deletes its database.
+                abandoned.remove(id);
+            } else if (assigned == null || !assigned.member().equals(id.member())) {
+                abandoned.remove(id);
+                host.ports.applications().delete(id);
+            }
+        }
     }
 
     private void remove(Group group) {
