@@ -74,7 +74,7 @@ enum Hazard {
         return this == SIDE_EFFECT
                 ? ", but rules can run more than once, and for calls that never commit: publish an event and let a"
                         + " subscriber act on it, or pass the data as an argument"
-                : ", so two runs of a call can differ: use the time and the random values of the transaction, and keep settings"
-                        + " in a table. If no command depends on it, use withoutCodeCheck()";
+                : ", so two runs of a call can differ: use the time and the random values of the transaction, and"
+                        + " keep settings in a table. If no command depends on it, use withoutCodeCheck()";
     }
 }
