@@ -45,6 +45,7 @@
         <module>typed</module>
         <module>testing/junit</module>
         <module>server/service</module>
+        <module>testing/sweep</module>
         <module>testing/zoo</module>
         <module>testing/campaign</module>
         <module>testing/torture</module>
@@ -225,6 +226,11 @@
                 <groupId>org.hdrhistogram</groupId>
                 <artifactId>HdrHistogram</artifactId>
                 <version>${hdrhistogram.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.seaworthy</groupId>
+                <artifactId>seaworthy-sweep</artifactId>
+                <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>dev.seaworthy</groupId>

@@ -9,8 +9,11 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.status.NopStatusListener;
+import dev.seaworthy.sweep.Sweeps;
 
 /**
  * Sends the log to standard error, unless {@code -Dlogback.configurationFile} names a configuration. In code, because
@@ -48,6 +51,12 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         appender.setName("stderr");
         appender.setTarget("System.err");
         appender.setEncoder(encoder);
+        appender.addFilter(new Filter<>() {
+            @Override
+            public FilterReply decide(ILoggingEvent event) {
+                return event.getMDCPropertyMap().containsKey(Sweeps.LOG_KEY) ? FilterReply.DENY : FilterReply.NEUTRAL;
+            }
+        });
         appender.start();
         return appender;
     }

@@ -41,8 +41,9 @@ class DependencyRulesTest {
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
             entry("service", Set.of("engine", "storage", "kv", "server", "node", "etcd", "retry", "client")),
-            entry("zoo", Set.of("engine", "storage", "sim")),
-            entry("campaign", Set.of("engine", "storage", "kv", "checker", "sim", "zoo")),
+            entry("sweep", Set.of("engine", "storage", "kv", "server", "sim", "node", "service")),
+            entry("zoo", Set.of("engine", "storage", "sim", "sweep")),
+            entry("campaign", Set.of("engine", "storage", "kv", "checker", "sim", "sweep", "zoo")),
             entry("torture", Set.of("kv", "checker", "node", "etcd", "client", "service")),
             entry(
                     "cli",
@@ -57,6 +58,7 @@ class DependencyRulesTest {
                             "etcd",
                             "client",
                             "service",
+                            "sweep",
                             "zoo",
                             "campaign",
                             "torture")),
@@ -116,6 +118,7 @@ class DependencyRulesTest {
         Project.BASE + ".server..",
         Project.BASE + ".retry..",
         Project.BASE + ".sim..",
+        Project.BASE + ".sweep..",
         Project.BASE + ".checker.."
     };
 

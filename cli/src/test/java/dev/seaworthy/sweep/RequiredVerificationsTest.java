@@ -7,8 +7,6 @@ import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.zoo.PatchCompiler;
 import dev.seaworthy.zoo.PatchedClassLoader;
 import dev.seaworthy.zoo.ZooPatchException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,8 +44,6 @@ class RequiredVerificationsTest {
                 return Optional.empty();
             } catch (AssertionError failure) {
                 return Optional.of(failure);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
         }
     }

@@ -2,7 +2,6 @@ package dev.seaworthy.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +18,7 @@ class SweepTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 1, unit = TimeUnit.DAYS)
-    void procedureSurvivesAFaultAtEveryCall(Sweep sweep) throws IOException {
+    void procedureSurvivesAFaultAtEveryCall(Sweep sweep) {
         String[] seeds = System.getProperty(SEEDS).split("\\.\\.", -1);
         for (long seed = Long.parseLong(seeds[0]); seed <= Long.parseLong(seeds[seeds.length - 1]); seed++) {
             assertTrue(sweep.run(seed, 1) > 0, "no fault has struck");

@@ -32,6 +32,7 @@ public final class Campaign {
     private final AtomicLong nextSeed;
     private final Object progressLock = new Object();
     private boolean stopsWhenEndless;
+    private LongFunction<Optional<CampaignResult>> extra = seed -> Optional.empty();
 
     /** The seeds that are done so far. Guarded by {@link #progressLock}. */
     private CampaignResult sum = CampaignResult.EMPTY;
@@ -72,6 +73,12 @@ public final class Campaign {
         this.threadNanos = threadNanos;
         this.progress = progress;
         this.nextSeed = new AtomicLong(plan.fromSeed());
+    }
+
+    /** Makes the thread that has run a seed also run what this function has for it, and adds the result. */
+    public Campaign followingSeedsWith(LongFunction<Optional<CampaignResult>> extra) {
+        this.extra = extra;
+        return this;
     }
 
     /**
@@ -118,7 +125,9 @@ public final class Campaign {
             if (seed > plan.toSeed()) {
                 break;
             }
-            runOne(seed, limit).ifPresent(this::add);
+            runOne(seed, limit)
+                    .map(run -> extra.apply(seed).map(run::plus).orElse(run))
+                    .ifPresent(this::add);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.campaign;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.RunResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
@@ -48,6 +49,13 @@ public record CampaignResult(Totals totals, long violations, List<Finding> findi
         return new CampaignResult(totals, found.size(), found, wallNanos, wallNanos);
     }
 
+    /** Only the cases and the violation of a run that is no seed of the campaign. It leaves the hash of a sum alone. */
+    public static CampaignResult ofChecks(RunResult run) {
+        Totals cases = new Totals(0, 0, 0, 0, 0, 0, 0, new TreeMap<>(), hex(0, 0), new TreeMap<>(), run.cases());
+        CampaignResult whole = ofOne(run, 0);
+        return new CampaignResult(cases, whole.violations, whole.findings, 0, 0);
+    }
+
     /** The result of a campaign whose only run threw {@code failure}. */
     public static CampaignResult ofCrash(long seed, Throwable failure, long wallNanos) {
         Totals totals = withoutCounts(1, hashOf(seed, CrashViolation.PROPERTY));
@@ -65,12 +73,13 @@ public record CampaignResult(Totals totals, long violations, List<Finding> findi
 
     /** Keeps the findings of the lowest seeds, so that the selection does not depend on thread timing. */
     CampaignResult plus(CampaignResult other) {
-        TreeMap<Long, Finding> bySeed = new TreeMap<>();
-        Stream.concat(findings.stream(), other.findings.stream()).forEach(it -> bySeed.put(it.seed(), it));
+        Stream<Finding> bySeed = Stream.concat(findings.stream(), other.findings.stream())
+                .sorted(Comparator.comparingLong(Finding::seed)
+                        .thenComparing(it -> it.violation().story()));
         return new CampaignResult(
                 add(totals, other.totals),
                 violations + other.violations,
-                bySeed.values().stream().limit(Campaign.FINDINGS_MAX).toList(),
+                bySeed.limit(Campaign.FINDINGS_MAX).toList(),
                 wallNanos + other.wallNanos,
                 busyNanos + other.busyNanos);
     }

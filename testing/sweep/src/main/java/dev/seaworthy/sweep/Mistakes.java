@@ -1,8 +1,8 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertThrows;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -25,6 +25,7 @@ import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.directory.IdentityFile;
 import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.sweep.Checks.Executable;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.function.Executable;
 
 /**
  * Commands that an operator gives for the wrong directory, or at the wrong time. Each is refused, and loses nothing.

@@ -1,9 +1,8 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertCompletes;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
@@ -52,7 +51,7 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
         }
         LogMigration.migrate(data, CUSTOM, LogStoreKind.LEVELDB);
         assertTrue(LogMigration.upgradeFormat(data));
-        files.faults().suspend(() -> assertDoesNotThrow(() -> Layouts.checkOwnedByNode(data)));
+        files.faults().suspend(() -> assertCompletes(() -> Layouts.checkOwnedByNode(data)));
     }
 
     @Override
@@ -66,8 +65,8 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
 
     @Override
     public void check(SimFileSystem files) throws IOException {
-        assertFalse(LogMigration.upgradeFormat(Layouts.dataOf(files)));
-        assertFalse(DataDirectory.hasUnpackedLog(Layouts.dataOf(files)));
+        assertTrue(!LogMigration.upgradeFormat(Layouts.dataOf(files)));
+        assertTrue(!DataDirectory.hasUnpackedLog(Layouts.dataOf(files)));
         checkInterrupted(files);
     }
 }

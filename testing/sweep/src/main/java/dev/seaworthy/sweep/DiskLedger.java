@@ -66,7 +66,7 @@ final class DiskLedger implements DurableStateMachine {
             out.write(stored);
             out.writeInt(Arrays.hashCode(stored));
             out.writeInt(checksum);
-            out.writeBytes(values);
+            out.write(values.getBytes(ISO_8859_1));
         });
     }
 

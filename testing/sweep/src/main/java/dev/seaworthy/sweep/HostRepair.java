@@ -1,8 +1,8 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertInstanceOf;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.repair.BackupFiles;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.storage.directory.HostLogRebuild;
 import dev.seaworthy.storage.files.SetAside;
@@ -41,7 +41,7 @@ record LogRebuild(Map<Long, Integer> written) implements Trial {
         cluster.settle();
         cluster.checkServes(written);
         cluster.stop();
-        assertFalse(
-                SetAside.copiesOf(HostLogRebuild.logOf(Layouts.dataOf(files))).isEmpty(), "no old log is kept");
+        assertTrue(
+                !SetAside.copiesOf(HostLogRebuild.logOf(Layouts.dataOf(files))).isEmpty(), "no old log is kept");
     }
 }

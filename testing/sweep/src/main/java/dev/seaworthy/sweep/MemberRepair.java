@@ -1,8 +1,8 @@
 package dev.seaworthy.sweep;
 
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.storage.Directories;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertEquals;
 
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.FileOwner;

@@ -1,7 +1,7 @@
 package dev.seaworthy.sweep;
 
+import static dev.seaworthy.sweep.Checks.assertEquals;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;

@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Runs the procedure of a seed once undisturbed, and then with each kind of fault at each call. */
 enum Sweep {
@@ -20,9 +21,6 @@ enum Sweep {
     HOST_REPAIR(HostRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
     GROUP_RESTORE(GroupRollback::setUp, EnumSet.allOf(Faults.Kind.class)),
     LOG_REBUILD(LogRebuild::setUp, EnumSet.allOf(Faults.Kind.class));
-
-    /** A stride that runs no fault. */
-    static final int UNDISTURBED = 0;
 
     private interface Builder {
         Trial.Setup setUp(Random random) throws IOException;
@@ -39,8 +37,16 @@ enum Sweep {
         this.kinds = kinds;
     }
 
-    Trial.Setup setUp(long seed) throws IOException {
-        return builder.setUp(new Random(Digest.mix(seed)));
+    Trial.Setup setUp(long seed) {
+        try {
+            return builder.setUp(new Random(Digest.mix(seed)));
+        } catch (IOException | RuntimeException | AssertionError | VirtualMachineError e) {
+            throw new SweepError(step(seed, null, 0), "while the files were built", e);
+        }
+    }
+
+    SweepStep step(long seed, Faults.Kind kind, int call) {
+        return new SweepStep(SweepStep.word(this), seed, kind, call);
     }
 
     /**
@@ -48,11 +54,11 @@ enum Sweep {
      *
      * @param stride one in so many calls gets a fault
      */
-    int run(long seed, int stride) throws IOException {
+    int run(long seed, int stride) {
         Trial.Setup setup = setUp(seed);
         attempt(seed, setup, null, 0);
         int struck = 0;
-        for (Faults.Kind kind : stride == UNDISTURBED ? Set.<Faults.Kind>of() : kinds) {
+        for (Faults.Kind kind : kinds) {
             // Few writes have a user's data, and most calls only read.
             int step = kind == Faults.Kind.WRONG_WRITE
                     ? 1 + stride / 20
@@ -83,11 +89,9 @@ enum Sweep {
             }
             trial.check(files.failPower(random));
             return !struck.isEmpty();
-        } catch (IOException | RuntimeException | AssertionError e) {
-            AssertionError failure = new AssertionError(
-                    this + ", seed " + seed + " (" + setup.description() + "), call " + call + " "
-                            + struck.stream().map(Throwable::getMessage).toList() + ": " + e,
-                    e);
+        } catch (IOException | RuntimeException | AssertionError | VirtualMachineError e) {
+            String faults = struck.stream().map(it -> "; " + it.getMessage()).collect(Collectors.joining());
+            SweepError failure = new SweepError(step(seed, kind, call), setup.description() + faults, e);
             struck.forEach(failure::addSuppressed);
             throw failure;
         }

@@ -1,10 +1,10 @@
 package dev.seaworthy.sweep;
 
+import static dev.seaworthy.sweep.Checks.assertDoesNotThrow;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertInstanceOf;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;

@@ -1,8 +1,9 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertCompletes;
+import static dev.seaworthy.sweep.Checks.assertDoesNotThrow;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.server.repair.BackupFiles;
@@ -96,7 +97,7 @@ final class GroupRollback implements Trial {
         BackupFiles files = assertDoesNotThrow(() -> BackupFiles.verify(backup, operator));
         GroupRecover recover = new GroupRecover(operator, backup.getParent(), List.of(), List.of());
         Path ofCatalog = backup.resolveSibling("catalog");
-        assertDoesNotThrow(() -> new GroupSave(Optional.of(GroupCatalog.GROUP_ID), /* allowStale= */ false, operator)
+        assertCompletes(() -> new GroupSave(Optional.of(GroupCatalog.GROUP_ID), /* allowStale= */ false, operator)
                 .fromHosts(hosts, ofCatalog));
         Mistakes.refuseAll(List.of(
                 () -> new GroupRestore(null, null, /* replace= */ true, List.of())

@@ -1,9 +1,8 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertThrows;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.Promise;
@@ -88,16 +87,16 @@ final class MemberLife implements Trial {
     public void checkInterrupted(SimFileSystem files) {
         Path data = Layouts.dataOf(files);
         if (Files.notExists(data.resolve(Layout.IDENTITY))) {
-            assertFalse(
-                    assertThrows(StoreException.class, () -> DataDirectory.identityOf(data))
-                            instanceof AmnesiaException);
+            StoreException refusal =
+                    assertThrows(StoreException.class, () -> DataDirectory.identityOf(data), "no identity");
+            assertTrue(!(refusal instanceof AmnesiaException), refusal::toString);
         }
     }
 
     @Override
     public void check(SimFileSystem files) throws IOException {
         Inspection found = Inspector.verify(Layouts.dataOf(files));
-        assertFalse(found.isDamaged(), found.verdict()::toString);
+        assertTrue(!found.isDamaged(), found.verdict()::toString);
         assertEquals(acknowledged, SweptMember.stepsIn(Layouts.dataOf(files), isDurable));
     }
 }

@@ -1,5 +1,5 @@
 /**
  * Runs production's procedures for files on a simulated file system, and interrupts them at every call. Start reading
- * at {@code Sweep}; {@code Damage} has the oracle for repairs.
+ * at {@code Sweep}; {@code Sweeps} is what commands call; {@code Damage} has the oracle for repairs.
  */
 package dev.seaworthy.sweep;

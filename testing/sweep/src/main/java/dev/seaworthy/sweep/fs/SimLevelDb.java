@@ -1,7 +1,5 @@
 package dev.seaworthy.sweep.fs;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.sweep.fs.LevelDbFormat.Bytes;
 import dev.seaworthy.sweep.fs.LevelDbFormat.Pair;
@@ -288,7 +286,9 @@ final class SimLevelDb {
                         .fixed(batch.count, 4)
                         .raw(batch.bytes.toByteArray())
                         .toByteArray();
-                assertTrue(options.sync(), "a log is always synced");
+                if (!options.sync()) {
+                    throw new AssertionError("a log is always synced");
+                }
                 appendAndSync(log, LevelDbFormat.logRecord(record, log.size()));
                 applyBatch(LevelDbFormat.wrap(record));
             }
