@@ -31,6 +31,10 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-sim</artifactId>
         </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-sweep</artifactId>
+        </dependency>
         <!-- The simulator runs it, and patches change it. -->
         <dependency>
             <groupId>dev.seaworthy</groupId>

@@ -7,10 +7,10 @@ import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Hazards;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Profile;
-import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.zoo.PatchableSimulator;
 import dev.seaworthy.zoo.PatchedBuild;
 import dev.seaworthy.zoo.PatchedRunner;
+import dev.seaworthy.zoo.Reproducer;
 import dev.seaworthy.zoo.SteeredScenarios;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooPatch;
@@ -40,7 +40,7 @@ final class BugSearch {
      */
     record Options(
             long from,
-            long seeds,
+            ZooSearch.Budget budget,
             boolean random,
             boolean steer,
             long shrinkTriesMax,
@@ -52,21 +52,31 @@ final class BugSearch {
         Simulator good = new RaftSimulator();
         Runs judge = (scenario, trace) -> CrashViolation.orViolation(good, scenario, trace);
         long from = options.from();
-        inPortfolio = new ZooSearch(nth -> good.scenario(from + nth - 1, Portfolio.DEFAULT), judge, options.seeds());
-        inGroups = new ZooSearch(nth -> good.scenario(from + nth - 1, Portfolio.GROUPS), judge, options.seeds());
-        atRandom = new ZooSearch(nth -> good.scenario(from + nth - 1, RANDOM), judge, options.seeds());
-        steered = new ZooSearch(new SteeredScenarios(from)::get, judge, options.seeds());
+        ZooSearch.Budget budget = options.budget();
+        ZooSearch.Budget seedsOnly = new ZooSearch.Budget(budget.seedsMax(), budget.cpuNanosMax(), false);
+        inPortfolio = new ZooSearch(nth -> good.scenario(from + nth - 1, Portfolio.DEFAULT), judge, budget);
+        inGroups = new ZooSearch(nth -> good.scenario(from + nth - 1, Portfolio.GROUPS), judge, budget);
+        atRandom = new ZooSearch(nth -> good.scenario(from + nth - 1, RANDOM), judge, seedsOnly);
+        steered = new ZooSearch(new SteeredScenarios(from)::get, judge, seedsOnly);
     }
 
     ZooRow run(PatchedBuild build, PatchableSimulator simulator) throws ZooPatchException {
         ZooPatch patch = build.patch();
-        Optional<Scenario> previous = options.keepsProperty() ? options.output().read(patch) : Optional.empty();
+        Optional<Reproducer> previous =
+                options.keepsProperty() ? options.output().read(patch) : Optional.empty();
         ZooSearch all = patch.needsGroups() ? inGroups : inPortfolio;
         ZooRow row =
                 hunt(build, previous.map(old -> all.expecting(old.expect())).orElse(all), simulator.with(build));
         ZooResult found = row.found();
         if (found.isFound() && options.output() != null) {
-            options.output().write(patch, row.shrink().shrunk().scenario());
+            options.output()
+                    .write(
+                            patch,
+                            found.step()
+                                    .map(step -> new Reproducer(
+                                            null, step, found.violation().signature()))
+                                    .orElseGet(() ->
+                                            Reproducer.of(row.shrink().shrunk().scenario())));
         }
         return row;
     }
@@ -80,7 +90,7 @@ final class BugSearch {
                 found,
                 compares && options.random() ? atRandom.hunt(build.patch(), reused, fresh) : null,
                 compares && options.steer() ? steered.hunt(build.patch(), reused, fresh) : null,
-                found.isFound() && options.shrinkTriesMax() > 0
+                found.scenario() != null && options.shrinkTriesMax() > 0
                         ? ZooShrink.of(found, reused, fresh, options.shrinkTriesMax())
                         : null);
     }

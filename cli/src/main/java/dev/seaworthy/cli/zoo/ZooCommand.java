@@ -3,6 +3,7 @@ package dev.seaworthy.cli.zoo;
 import dev.seaworthy.cli.common.AnsiStyle;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
+import dev.seaworthy.cli.common.DurationConverter;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.sim.shrink.Shrinker;
@@ -11,10 +12,12 @@ import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooFolder;
 import dev.seaworthy.zoo.ZooPatch;
 import dev.seaworthy.zoo.ZooReplay;
+import dev.seaworthy.zoo.ZooSearch;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "0 all replayed or found, 1 a bug was not, 2 bad usage, or a patch does not apply.",
             "",
-            "CPU seconds are those of the thread that ran the seeds, without compilation."
+            "CPU seconds are those of the thread that ran the seeds and sweeps, without compilation."
         })
 public final class ZooCommand implements Callable<Integer> {
     private static final long SEEDS_MAX = 10_000;
@@ -43,8 +46,17 @@ public final class ZooCommand implements Callable<Integer> {
     private static final long RECORD_SHRINK_TRIES = 400;
 
     /** The launcher has the same list, to choose the JVM's options. */
-    private static final List<String> SEARCH_OPTIONS =
-            List.of("--seeds", "--from", "--dir", "--random", "--steer", "--shrink", "--corpus", "--table");
+    private static final List<String> SEARCH_OPTIONS = List.of(
+            "--seeds",
+            "--time",
+            "--no-sweeps",
+            "--from",
+            "--dir",
+            "--random",
+            "--steer",
+            "--shrink",
+            "--corpus",
+            "--table");
 
     private final CommandContext commandContext;
 
@@ -64,8 +76,23 @@ public final class ZooCommand implements Callable<Integer> {
             description = "The folder of the patches; default: testing/zoo/patches in the project's folder.")
     private Path dir;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds to try for each bug; default: 10,000.")
-    private long seeds = SEEDS_MAX;
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Number of seeds to try for each bug; default: 10,000, with --time any.")
+    private Long seeds;
+
+    @Option(
+            names = "--time",
+            paramLabel = "10m",
+            converter = DurationConverter.class,
+            description = "Processor time for each bug, after which no further seed begins.")
+    private Duration time;
+
+    @Option(
+            names = "--no-sweeps",
+            description = "Search with scenarios only. Otherwise, a seed of the sweeps follows every 50th.")
+    private boolean noSweeps;
 
     @Option(names = "--from", paramLabel = "SEED", description = "The first seed to try; default: 1.")
     private int from = 1;
@@ -128,7 +155,7 @@ public final class ZooCommand implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (seeds < 1 || from < 1 || jobs != null && jobs < 1) {
+        if (seeds != null && seeds < 1 || from < 1 || jobs != null && jobs < 1) {
             throw new ParameterException(spec.commandLine(), "--from, --seeds and --jobs must be at least 1");
         }
         if (json && table) {
@@ -159,8 +186,12 @@ public final class ZooCommand implements Callable<Integer> {
                 .toList();
         ZooCorpus output = record ? recorded : corpus == null ? null : new ZooCorpus(corpus);
         long shrinkTries = shrink || corpus != null ? Shrinker.TRIES_MAX : record ? RECORD_SHRINK_TRIES : 0;
+        ZooSearch.Budget budget = new ZooSearch.Budget(
+                seeds != null ? seeds : time == null ? SEEDS_MAX : Long.MAX_VALUE,
+                time == null ? Long.MAX_VALUE : time.toNanos(),
+                !noSweeps);
         BugSearch search =
-                new BugSearch(new BugSearch.Options(from, seeds, random, steer, shrinkTries, output, record));
+                new BugSearch(new BugSearch.Options(from, budget, random, steer, shrinkTries, output, record));
         return new ZooReport(replays, runner.search(remaining, search));
     }
 

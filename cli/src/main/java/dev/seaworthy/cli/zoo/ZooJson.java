@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sweep.SweepStep;
 import dev.seaworthy.zoo.ZooReplay;
 import dev.seaworthy.zoo.ZooResult;
 import dev.seaworthy.zoo.ZooRow;
@@ -54,6 +55,7 @@ final class ZooJson {
         bug.put("property", result.isFound() ? result.violation().property() : null);
         bug.put("story", result.isFound() ? result.violation().story() : null);
         bug.put("seed", result.isFound() ? result.seed() : null);
+        bug.put("step", result.step().map(SweepStep::toString).orElse(null));
         bug.put("seeds", result.seeds());
         bug.put("cpuSeconds", result.cpuSeconds());
     }

@@ -6,6 +6,7 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.zoo.PatchCompiler;
 import dev.seaworthy.zoo.PatchableSimulator;
 import dev.seaworthy.zoo.PatchedBuild;
+import dev.seaworthy.zoo.Reproducer;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooPatch;
 import dev.seaworthy.zoo.ZooPatchException;
@@ -54,7 +55,7 @@ final class ZooRunner implements AutoCloseable {
                 .toList();
         AtomicInteger done = new AtomicInteger();
         return inParallel(recorded, build -> {
-            Scenario reproducer = corpus.read(build.patch()).orElseThrow();
+            Reproducer reproducer = corpus.read(build.patch()).orElseThrow();
             ZooReplay replay = ZooReplay.of(build, reproducer, simulators.get().with(build));
             printProgress(done, recorded.size(), build.patch(), replay.problem().orElse("replayed"));
             return replay;
@@ -76,7 +77,13 @@ final class ZooRunner implements AutoCloseable {
     }
 
     private static String summary(ZooRow row) {
-        String found = row.found().isFound() ? "found in seed " + row.found().seed() : "not found";
+        String found = row.found().isFound()
+                ? "found in "
+                        + row.found()
+                                .step()
+                                .map(step -> "step " + step)
+                                .orElse("seed " + row.found().seed())
+                : "not found";
         if (row.shrink() == null) {
             return found;
         }

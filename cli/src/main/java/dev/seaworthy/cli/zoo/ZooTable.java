@@ -109,7 +109,10 @@ record ZooTable(PrintWriter out, AnsiStyle style) {
     }
 
     private static String property(ZooResult result) {
-        return result.isFound() ? result.violation().property() : "not found";
+        return result.isFound()
+                ? result.violation().property()
+                        + result.step().map(step -> " " + step).orElse("")
+                : "not found";
     }
 
     private static int width(String title, List<String> cells) {

@@ -109,6 +109,15 @@ class ZooCommandTest {
     }
 
     @Test
+    void searchEndsWithItsProcessorTime() throws IOException {
+        patch("001-harmless.patch", QUORUM, "voters / 2 + 1", "1 + voters / 2");
+
+        JsonNode bug = run("--time", "1ms", "--json").expect(1).json().at("/bugs/0");
+
+        assertEquals(1, bug.get("seeds").asLong());
+    }
+
+    @Test
     void exceptionInTheBrokenCodeCountsAsFound() throws IOException {
         String thrown = "if (voters > 0) { throw new IllegalStateException(\"planted\"); } return 1";
         patch("001-throws.patch", QUORUM, "return voters / 2 + 1", thrown);

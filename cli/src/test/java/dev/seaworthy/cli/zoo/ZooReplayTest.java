@@ -9,8 +9,8 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.RaftSimulator;
-import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
+import dev.seaworthy.zoo.Reproducer;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooFolder;
 import dev.seaworthy.zoo.ZooPatch;
@@ -73,6 +73,25 @@ class ZooReplayTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the sweeps need syncs of directories")
+    void bugThatOnlyASweepFindsIsRecordedAndReplayed() throws IOException {
+        Path file = copy("migrated-log-not-verified");
+        Files.createSymbolicLink(checkout.resolve("storage"), HOME.resolve("storage"));
+        Files.writeString(file, "migration\n");
+        assertTrue(zoo().expect(2).err().contains("expected a step of a sweep"));
+        Files.delete(file);
+
+        zoo("--from", "150", "--seeds", "1", "--no-sweeps").expect(1);
+        JsonNode found = zoo("--record", "--from", "150", "--seeds", "200", "--json")
+                .expect(0)
+                .json()
+                .at("/bugs/0");
+
+        assertEquals(found.get("step").asText(), Files.readAllLines(file).get(0));
+        assertTrue(zoo().expect(0).out().contains("1 of 1 bug replayed."));
+    }
+
+    @Test
     void recordingRunsPastTheCauseOfTheExpectedHarm() throws IOException {
         Path file = copy("read-without-quorum");
         Files.writeString(file, Files.readString(file).replace("\"culprit\": \"", "\"culprit\": \"other "));
@@ -112,7 +131,7 @@ class ZooReplayTest {
     @Test
     void scenarioThatAlsoFailsWithoutThePatchReproducesNothing() {
         Violation violation = new Violation("Liveness", "stuck", 0);
-        Scenario reproducer = ScenarioGenerator.generate(1, 0).expecting(violation.signature());
+        Reproducer reproducer = Reproducer.of(ScenarioGenerator.generate(1, 0).expecting(violation.signature()));
 
         assertTrue(new ZooReplay(patch(BUG), reproducer, violation, null, 0).isReproduced());
         assertFalse(new ZooReplay(patch(BUG), reproducer, violation, violation, 0).isReproduced());
@@ -136,8 +155,8 @@ class ZooReplayTest {
         Files.createDirectories(checkout.resolve(ZooFolder.PATCHES));
         Files.createDirectories(ZooCorpus.of(checkout).folder());
         Files.copy(patch.file(), checkout.resolve(HOME.relativize(patch.file())));
-        return Files.copy(
-                ZooCorpus.of(HOME).fileOf(patch), ZooCorpus.of(checkout).fileOf(patch));
+        Path recorded = ZooCorpus.of(HOME).fileOf(patch);
+        return Files.copy(recorded, checkout.resolve(HOME.relativize(recorded)));
     }
 
     private static ZooPatch patch(String bug) {

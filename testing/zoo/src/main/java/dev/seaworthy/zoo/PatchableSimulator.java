@@ -1,5 +1,6 @@
 package dev.seaworthy.zoo;
 
+import dev.seaworthy.sweep.Sweeps;
 import java.lang.instrument.ClassDefinition;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -20,7 +21,7 @@ public final class PatchableSimulator {
     /** Such a class may hold the table of a switch, which its initializer has filled for the original code. */
     private static final Pattern SYNTHETIC = Pattern.compile(".*\\$\\d+");
 
-    private final PatchedClassLoader loader = new PatchedClassLoader(Map.of());
+    private final PatchedClassLoader loader = new PatchedClassLoader(Map.of(), Sweeps.PACKAGES);
     private final PatchedRunner runs = new PatchedRunner(loader);
     /** The names of the classes that differ from the originals. */
     private List<String> patched = List.of();

@@ -5,8 +5,9 @@ import java.util.Map;
 
 /** Where a checkout keeps the sources of each production module. */
 public final class SourceFolders {
-    /** The modules whose sources a patch or a mutant may change. */
-    public static final List<String> PATCHABLE = List.of("engine", "storage", "kv", "server", "retry", "typed");
+    /** The modules whose sources a patch may change. */
+    public static final List<String> PATCHABLE =
+            List.of("engine", "storage", "kv", "server", "retry", "typed", "service");
 
     private static final Map<String, String> NESTED = Map.of(
             "server", "server/core", "service", "server/service", "retry", "client/core", "client", "client/java");

@@ -119,8 +119,8 @@ public record ZooPatch(
             String path = change.getFromFile();
             if (path == null || !TARGET.matcher(path).matches() || !path.equals(change.getToFile())) {
                 throw new ZooPatchException(file + ": it changes '" + path
-                        + "'; expected a source of engine, storage, kv, typed, server/core or client/core"
-                        + " that stays where it is");
+                        + "'; expected a source of engine, storage, kv, typed, server/core, server/service"
+                        + " or client/core that stays where it is");
             }
             if (change.getPatch().getDeltas().isEmpty()) {
                 throw new ZooPatchException(file + ": " + path + ": there is no hunk");

@@ -1,10 +1,6 @@
 package dev.seaworthy.zoo;
 
 import dev.seaworthy.sim.Violation;
-import dev.seaworthy.sim.campaign.CrashViolation;
-import dev.seaworthy.sim.campaign.RaftSimulator;
-import dev.seaworthy.sim.campaign.RunWatchdog;
-import dev.seaworthy.sim.scenario.Scenario;
 import java.util.Optional;
 
 /**
@@ -16,7 +12,7 @@ import java.util.Optional;
  * @param unpatched the violation without the patch; null if there was none
  * @param cpuNanos CPU time of the run with the patch
  */
-public record ZooReplay(ZooPatch patch, Scenario reproducer, Violation patched, Violation unpatched, long cpuNanos) {
+public record ZooReplay(ZooPatch patch, Reproducer reproducer, Violation patched, Violation unpatched, long cpuNanos) {
     /**
      * Replays a reproducer.
      *
@@ -24,17 +20,16 @@ public record ZooReplay(ZooPatch patch, Scenario reproducer, Violation patched, 
      *     is checked in a new simulator.
      * @throws ZooPatchException if the patched modules do not fit those that were not compiled with them
      */
-    public static ZooReplay of(PatchedBuild build, Scenario reproducer, PatchedRunner simulator)
+    public static ZooReplay of(PatchedBuild build, Reproducer reproducer, PatchedRunner simulator)
             throws ZooPatchException {
         ZooPatch patch = build.patch();
-        TimedRun run = TimedRun.of(patch, RunWatchdog.DEFAULT, () -> simulator.run(reproducer, null));
+        TimedRun run = reproducer.runPatched(patch, simulator);
         if (run.violation()
                 .filter(violation -> violation.isAs(reproducer.expect()))
                 .isEmpty()) {
-            run = TimedRun.of(patch, RunWatchdog.DEFAULT, () -> new PatchedRunner(build).run(reproducer, null));
+            run = reproducer.runPatched(patch, new PatchedRunner(build));
         }
-        TimedRun unpatched = TimedRun.of(
-                patch, RunWatchdog.DEFAULT, () -> CrashViolation.orViolation(new RaftSimulator(), reproducer, null));
+        TimedRun unpatched = reproducer.runUnpatched(patch);
         return new ZooReplay(
                 patch,
                 reproducer,

@@ -2,16 +2,18 @@ package dev.seaworthy.zoo;
 
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sweep.SweepStep;
+import java.util.Optional;
 
 /**
  * How the hunt for one bug went.
  *
  * @param patch the bug
  * @param seed the one that showed it; 0 if none did
- * @param scenario that of the seed; null if there is none
+ * @param scenario that of the seed; null if there is none, or if a sweep has found the bug
  * @param violation what gave it away; null if nothing did
  * @param seeds how many seeds were run
- * @param cpuNanos CPU time of those runs; compiling is not in it
+ * @param cpuNanos CPU time of those runs and their sweeps; compiling is not in it
  * @param spoiltSeeds how many seeds proved nothing, because the good code fails in them too
  */
 public record ZooResult(
@@ -26,6 +28,11 @@ public record ZooResult(
 
     public boolean isFound() {
         return violation != null;
+    }
+
+    /** The step that has found the bug, if a sweep has. */
+    public Optional<SweepStep> step() {
+        return Optional.ofNullable(violation).flatMap(SweepStep::of);
     }
 
     public double cpuSeconds() {

@@ -5,18 +5,30 @@ import dev.seaworthy.sim.campaign.RunWatchdog;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sweep.SweepStep;
+import dev.seaworthy.sweep.Sweeps;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
- * Runs the scenarios of seeds in a broken simulator until one of them shows that it is broken. A scenario that the good
- * simulator fails in as well shows nothing of the bug, and the hunt goes on.
+ * Runs the scenarios of seeds, and their share of sweeps, in a broken simulator until one of them shows that it is
+ * broken. A scenario that the good simulator fails in as well shows nothing of the bug, and the hunt goes on.
  *
  * <p>For any number of threads, one hunt each.
  */
 public record ZooSearch(
-        LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit, Predicate<Violation> wanted) {
+        LongFunction<Scenario> ofSeed, Runs good, Budget budget, RunWatchdog limit, Predicate<String> wanted) {
+    /** Includes one seed of the sweeps. */
     private static final int CONFIRMING_SEEDS = 50;
+
+    /**
+     * What a hunt may spend.
+     *
+     * @param cpuNanosMax the processor time after which no further run begins
+     * @param sweeps whether a {@link PatchedRunner} also runs the sweeps' share of the seeds
+     */
+    public record Budget(long seedsMax, long cpuNanosMax, boolean sweeps) {}
 
     /**
      * A hunt.
@@ -30,7 +42,11 @@ public record ZooSearch(
     }
 
     public ZooSearch(LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit) {
-        this(ofSeed, good, seedsMax, limit, violation -> true);
+        this(ofSeed, good, new Budget(seedsMax, Long.MAX_VALUE, false), limit, property -> true);
+    }
+
+    public ZooSearch(LongFunction<Scenario> ofSeed, Runs good, Budget budget) {
+        this(ofSeed, good, budget, RunWatchdog.DEFAULT, property -> true);
     }
 
     /**
@@ -39,11 +55,7 @@ public record ZooSearch(
      */
     public ZooSearch expecting(FailureSignature failure) {
         return new ZooSearch(
-                nth -> ofSeed.apply(nth).expecting(failure),
-                good,
-                seedsMax,
-                limit,
-                violation -> violation.property().equals(failure.property()));
+                nth -> ofSeed.apply(nth).expecting(failure), good, budget, limit, failure.property()::equals);
     }
 
     /**
@@ -56,19 +68,40 @@ public record ZooSearch(
         long cpuNanos = 0;
         long spoilt = 0;
         long tried = 0;
-        while (tried < seedsMax && !Thread.currentThread().isInterrupted()) {
+        while (tried < budget.seedsMax()
+                && cpuNanos < budget.cpuNanosMax()
+                && !Thread.currentThread().isInterrupted()) {
             tried++;
             Scenario scenario = ofSeed.apply(tried);
             TimedRun run = TimedRun.of(patch, limit, () -> broken.run(scenario, null));
             cpuNanos += run.cpuNanos();
-            if (run.violation().filter(wanted).isEmpty()) {
-                continue;
+            if (isWanted(run)) {
+                if (good.run(scenario, null).isEmpty()) {
+                    return new ZooResult(
+                            patch, scenario.seed(), scenario, run.violation().get(), tried, cpuNanos, spoilt);
+                }
+                spoilt++;
             }
-            if (good.run(scenario, null).isEmpty()) {
-                return new ZooResult(
-                        patch, scenario.seed(), scenario, run.violation().get(), tried, cpuNanos, spoilt);
+            Optional<SweepStep> sample =
+                    Sweeps.after(scenario.seed()).filter(it -> budget.sweeps() && wanted.test(SweepStep.PROPERTY));
+            if (sample.isPresent() && broken instanceof PatchedRunner runner) {
+                TimedRun swept = TimedRun.of(patch, limit, runner, sample.get());
+                cpuNanos += swept.cpuNanos();
+                Optional<SweepStep> failed = swept.violation().flatMap(SweepStep::of);
+                if (failed.isPresent()) {
+                    if (Sweeps.run(failed.get()).violation().isEmpty()) {
+                        return new ZooResult(
+                                patch,
+                                failed.get().seed(),
+                                null,
+                                swept.violation().get(),
+                                tried,
+                                cpuNanos,
+                                spoilt);
+                    }
+                    spoilt++;
+                }
             }
-            spoilt++;
         }
         return new ZooResult(patch, 0, null, null, tried, cpuNanos, spoilt);
     }
@@ -82,15 +115,19 @@ public record ZooSearch(
     public ZooResult hunt(ZooPatch patch, Runs reused, Runs fresh) throws ZooPatchException {
         ZooResult result = hunt(patch, reused);
         if (result.isFound()) {
-            boolean confirmed = TimedRun.of(patch, limit, () -> fresh.run(result.scenario(), null))
-                    .violation()
-                    .filter(wanted)
-                    .isPresent();
+            boolean confirmed = isWanted(
+                    result.step().isPresent() && fresh instanceof PatchedRunner runner
+                            ? TimedRun.of(patch, limit, runner, result.step().get())
+                            : TimedRun.of(patch, limit, () -> fresh.run(result.scenario(), null)));
             return confirmed ? result : hunt(patch, fresh);
         }
         // A wrong constant shows in the first seeds.
-        ZooResult again =
-                new ZooSearch(ofSeed, good, Math.min(seedsMax, CONFIRMING_SEEDS), limit, wanted).hunt(patch, fresh);
+        Budget first = new Budget(Math.min(result.seeds(), CONFIRMING_SEEDS), Long.MAX_VALUE, budget.sweeps());
+        ZooResult again = new ZooSearch(ofSeed, good, first, limit, wanted).hunt(patch, fresh);
         return again.isFound() ? again : result;
+    }
+
+    private boolean isWanted(TimedRun run) {
+        return run.violation().map(Violation::property).filter(wanted).isPresent();
     }
 }
