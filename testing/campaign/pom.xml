@@ -39,6 +39,10 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-sweep</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-zoo</artifactId>
         </dependency>
         <dependency>

@@ -162,7 +162,8 @@ record CampaignReport(List<TaskResult> results, Path folder) {
 
     private String replay(long seed) {
         return elements(TaskKind.SEEDS, "findings")
-                .filter(finding -> finding.get("seed").asLong() == seed)
+                .filter(finding ->
+                        finding.has("scenario") && finding.get("seed").asLong() == seed)
                 .map(finding -> "./seaworthy replay " + finding.get("scenario").asText())
                 .findFirst()
                 .orElseThrow();

@@ -14,7 +14,11 @@ import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
+import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.campaign.SteeredSimulator;
+import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sweep.SweepStep;
+import dev.seaworthy.sweep.Sweeps;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,8 +27,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Runs a chunk of seeds. It prints the line that a shard would write, with two more fields in each finding:
- * {@code scenario}, the arguments that name it for {@code replay}, and, if it can be shrunk, its {@code signature}.
+ * Runs a chunk of seeds. It prints the line that a shard would write, with two more fields in each finding of a
+ * scenario: {@code scenario}, the arguments that name it for {@code replay}, and, if it can be shrunk, its
+ * {@code signature}.
  */
 final class SeedsTask implements Callable<Integer> {
     private final CommandContext commandContext;
@@ -48,21 +53,22 @@ final class SeedsTask implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         SteeredSimulator steering = new SteeredSimulator();
+        Simulator simulator = steer ? steering : commandContext.simulator();
+        Portfolio portfolio = options.portfolio(spec.commandLine());
         CampaignResult result = new Campaign(
-                        steer ? steering : commandContext.simulator(),
-                        new CampaignPlan(
-                                seeds.from(),
-                                seeds.to(),
-                                options.portfolio(spec.commandLine()),
-                                1,
-                                CampaignPlan.NO_END),
+                        simulator,
+                        new CampaignPlan(seeds.from(), seeds.to(), portfolio, 1, CampaignPlan.NO_END),
                         commandContext.nanoTime(),
                         commandContext.threadNanos(),
                         CampaignProgress.NONE)
+                .followingSeedsWith(Sweeps.shareOf(simulator, portfolio))
                 .run();
         JsonNode chunk = Json.parse(ShardLines.of(new ChunkResult(seeds.from(), seeds.to(), result)));
         for (int i = 0; i < result.findings().size(); i++) {
             Finding finding = result.findings().get(i);
+            if (SweepStep.of(finding.violation()).isPresent()) {
+                continue;
+            }
             String recipe = steer ? " --recipe " + steering.recipe(finding.seed()) : "";
             ObjectNode fields = (ObjectNode) chunk.get("findings").get(i);
             fields.put("scenario", finding.seed() + recipe + options.asArguments());

@@ -6,7 +6,10 @@ import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
+import dev.seaworthy.sweep.SweepStep;
+import dev.seaworthy.sweep.Sweeps;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** A campaign's result for programs. The names of fields are a promise; {@code docs/testers/cli.md} lists them. */
@@ -30,12 +33,14 @@ public final class CampaignJson {
         json.put("seeds", totals.seeds());
         ArrayNode violations = json.putArray("violations");
         for (Finding finding : result.findings()) {
-            violations
+            Optional<SweepStep> step = SweepStep.of(finding.violation());
+            ObjectNode violation = violations
                     .addObject()
-                    .put("seed", finding.seed())
+                    .put("seed", step.map(SweepStep::seed).orElse(finding.seed()))
                     .put("property", finding.violation().property())
                     .put("story", finding.violation().story())
-                    .put("replay", replay.apply(finding.seed()));
+                    .put("replay", replayOf(finding, replay));
+            step.ifPresent(it -> violation.put("sweep", it.sweep()).put("step", it.toString()));
         }
         json.put("violationsFound", result.violations());
         json.put("events", totals.events());
@@ -54,7 +59,15 @@ public final class CampaignJson {
         totals.probes().forEach(probes::put);
         ObjectNode cases = json.putObject("cases");
         totals.cases().forEach(cases::put);
+        Sweeps.stepsIn(totals).forEach(json.putObject("sweeps")::put);
         json.put("hash", totals.hash());
         return json;
+    }
+
+    /** The command that repeats a finding: its step of a sweep, or else its seed. */
+    static String replayOf(Finding finding, LongFunction<String> replay) {
+        return SweepStep.of(finding.violation())
+                .map(SweepStep::replayCommand)
+                .orElseGet(() -> replay.apply(finding.seed()));
     }
 }

@@ -10,9 +10,12 @@ import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.story.Story;
+import dev.seaworthy.sweep.SweepStep;
+import dev.seaworthy.sweep.Sweeps;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.LongFunction;
 
 /** A campaign's result for people: two columns, then what broke. */
@@ -93,7 +96,27 @@ public record CampaignSummary(PrintWriter out, AnsiStyle style) {
                 columns.row(INDENT + kind.replace('_', ' '), count);
             }
         });
+        sweeps(columns, totals);
         return columns;
+    }
+
+    /** Prints the totals of sweeps that ran without scenarios. */
+    void printSweeps(CampaignResult result) {
+        TwoColumnTable columns = new TwoColumnTable();
+        sweeps(columns, result.totals());
+        columns.row("wall time", NumberFormats.duration(result.wallNanos()));
+        columns.row("violations", result.violations());
+        columns.print(out);
+    }
+
+    private static void sweeps(TwoColumnTable columns, Totals totals) {
+        SortedMap<String, Long> steps = Sweeps.stepsIn(totals);
+        if (!steps.isEmpty()) {
+            columns.row(
+                    "steps of sweeps",
+                    steps.values().stream().mapToLong(Long::longValue).sum());
+            steps.forEach((sweep, count) -> columns.row(INDENT + sweep, count));
+        }
     }
 
     private static void directories(TwoColumnTable columns, DirectoryCounts counts) {
@@ -135,14 +158,23 @@ public record CampaignSummary(PrintWriter out, AnsiStyle style) {
 
     /** Prints one finding, and how it is seen again. */
     public void printFinding(Finding finding, LongFunction<String> replay) {
+        printFinding(finding, CampaignJson.replayOf(finding, replay));
+    }
+
+    void printFinding(Finding finding, String replay) {
         TerminalEscaper shown = TerminalEscaper.onOutput();
         out.println();
         out.println(style.red("VIOLATION") + " "
-                + style.bold(finding.violation().property()) + " in seed " + finding.seed()
+                + style.bold(finding.violation().property()) + " in "
+                + SweepStep.of(finding.violation()).map(step -> "step " + step).orElse("seed " + finding.seed())
                 + (finding.violation().atNanos() > 0
                         ? " at " + NumberFormats.millis(finding.violation().atNanos()) + " ms"
                         : ""));
-        out.println(INDENT + shown.text(Story.headline(finding.violation())));
-        out.println(INDENT + style.dim("replay: ") + shown.text(replay.apply(finding.seed())));
+        out.println(INDENT
+                + shown.text(
+                        SweepStep.of(finding.violation()).isPresent()
+                                ? finding.violation().story()
+                                : Story.headline(finding.violation())));
+        out.println(INDENT + style.dim("replay: ") + shown.text(replay));
     }
 }

@@ -10,6 +10,7 @@ import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sweep.SweepStep;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,7 +59,7 @@ final class OutputFolder {
      * @throws BadInputException if the files cannot be written
      */
     void writeFindings(CampaignResult result, Simulator simulator, Portfolio portfolio) {
-        for (Finding finding : result.findings()) {
+        for (Finding finding : ofScenarios(result)) {
             write(finding, simulator, portfolio);
         }
     }
@@ -69,9 +70,16 @@ final class OutputFolder {
      * @throws BadInputException if the files cannot be written
      */
     void save(CampaignResult result, Simulator simulator, Portfolio portfolio) {
-        for (Finding finding : result.findings()) {
+        for (Finding finding : ofScenarios(result)) {
             save(finding, simulator.scenario(finding.seed(), portfolio));
         }
+    }
+
+    /** A step of a sweep has neither a scenario nor a timeline. */
+    private static List<Finding> ofScenarios(CampaignResult result) {
+        return result.findings().stream()
+                .filter(finding -> SweepStep.of(finding.violation()).isEmpty())
+                .toList();
     }
 
     private void save(Finding finding, Scenario scenario) {

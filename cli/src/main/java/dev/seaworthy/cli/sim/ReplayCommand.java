@@ -27,12 +27,16 @@ import dev.seaworthy.sim.schedule.ClusterSchedule;
 import dev.seaworthy.sim.story.Evidence;
 import dev.seaworthy.sim.story.TracedRun;
 import dev.seaworthy.sim.story.UnusedInput;
+import dev.seaworthy.sweep.SweepStep;
+import dev.seaworthy.sweep.Sweeps;
 import dev.seaworthy.zoo.PatchedRunner;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +48,7 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy replay}: one run again, the same to the last event. */
 @Command(
         name = "replay",
-        description = "Run one seed, scenario or schedule again: the same run, with the same hash.",
+        description = "Run one seed, scenario, schedule or step of a sweep again: the same run, with the same hash.",
         footer = "0 no violation, 1 a property was violated, 2 bad usage or a scenario that cannot be read.")
 public final class ReplayCommand implements Callable<Integer> {
     private final CommandContext commandContext;
@@ -58,7 +62,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private StorageOption storage;
 
-    @Option(names = "--trace", description = "Print the timeline of the run.")
+    @Option(
+            names = "--trace",
+            description = "Print the timeline of the run; for a sweep, the stacks of its faults and failure.")
     private boolean trace;
 
     @Option(
@@ -96,6 +102,10 @@ public final class ReplayCommand implements Callable<Integer> {
         if (zoo.bug() != null && !storage.asArguments().isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--zoo works only with simulated disks: omit --storage");
         }
+        Optional<SweepStep> step = what.sweepStep(spec.commandLine());
+        if (step.isPresent()) {
+            return run(step.get());
+        }
         Optional<ClusterSchedule> schedule = what.schedule(spec.commandLine());
         if (schedule.isPresent()) {
             if (!storage.asArguments().isEmpty()) {
@@ -115,6 +125,39 @@ public final class ReplayCommand implements Callable<Integer> {
         try (RunStorage disks = storage.open(commandContext, spec.commandLine())) {
             return run(scenario, disks);
         }
+    }
+
+    private int run(SweepStep step) {
+        SimCommand.requireSweeps();
+        if (html != null || breakAt != null || storage.isGiven()) {
+            throw new ParameterException(
+                    spec.commandLine(), "a step of a sweep takes none of --html, --break-at, --storage and --data");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        Consumer<Throwable> onFailure = trace ? failure -> failure.printStackTrace(out) : failure -> {};
+        Optional<PatchedRunner> bug = zoo.build(commandContext).map(PatchedRunner::new);
+        long start = commandContext.nanoTime().getAsLong();
+        ScenarioVerdict verdict = bug.map(it -> it.verdict(step, onFailure))
+                .orElseGet(() -> new Sweeps().apply(step.toString(), onFailure));
+        CampaignResult result = CampaignResult.ofOne(
+                Sweeps.resultOf(step, verdict), commandContext.nanoTime().getAsLong() - start);
+        LongFunction<String> replay = seed -> step.replayCommand();
+        Function<Finding, String> command = finding -> CampaignJson.replayOf(finding, replay) + zoo.asArguments();
+        if (json) {
+            ObjectNode object = CampaignJson.of(result, replay).putNull("expected");
+            result.findings().forEach(it -> object.withObject("/violations/0").put("replay", command.apply(it)));
+            Json.print(out, object);
+        } else {
+            CampaignSummary summary = new CampaignSummary(out, new AnsiStyle(commandContext.colours()));
+            out.println("Step " + step + ":");
+            summary.printSweeps(result);
+            result.findings().stream()
+                    .findFirst()
+                    .ifPresentOrElse(
+                            it -> summary.printFinding(it, command.apply(it)),
+                            () -> summary.printFindings(result, replay));
+        }
+        return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
     }
 
     private int run(Scenario scenario, RunStorage disks) {

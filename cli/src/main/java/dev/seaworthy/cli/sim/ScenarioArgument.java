@@ -9,6 +9,7 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.schedule.ClusterSchedule;
 import dev.seaworthy.sim.schedule.ScheduleJson;
 import dev.seaworthy.sim.testing.Simulation;
+import dev.seaworthy.sweep.SweepStep;
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
@@ -66,6 +67,13 @@ final class ScenarioArgument {
         } catch (IllegalArgumentException malformed) {
             throw new BadInputException(what + ": " + malformed.getMessage(), malformed);
         }
+    }
+
+    /** The step of a sweep, if the argument is one. */
+    Optional<SweepStep> sweepStep(CommandLine command) {
+        Optional<SweepStep> step = SweepStep.parse(what);
+        step.ifPresent(it -> options.requireNone(command, "a step of a sweep has no scenario"));
+        return step;
     }
 
     boolean isSeed() {

@@ -24,6 +24,8 @@ import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Profile;
+import dev.seaworthy.sweep.SweepStep;
+import dev.seaworthy.sweep.Sweeps;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +37,7 @@ import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -54,6 +57,8 @@ import picocli.CommandLine.Spec;
 public final class SimCommand implements Callable<Integer> {
     private static final long TIMED_SEED_MAX = Long.MAX_VALUE - 1;
     private static final int CHUNK_SEEDS = 256;
+    private static final List<String> SWEEP_OPTIONS =
+            List.of("--sweeps", "--seeds", "--time", "--jobs", "--json", "--violation-exit-code");
     private static final String NO_SEED = "the time was up before the first seed";
 
     private final CommandContext commandContext;
@@ -79,8 +84,11 @@ public final class SimCommand implements Callable<Integer> {
             paramLabel = "60s",
             converter = DurationConverter.class,
             description = "Start new seeds until this much time has passed (ms, s, m, h). Without TO, there is "
-                    + "no last seed.")
+                    + "no last seed. Every 50th default seed is followed by one seed of the sweeps.")
     private Duration time;
+
+    @Option(names = "--sweeps", description = "Run only the sweeps of the simulated file system; default seeds: 1..10.")
+    private boolean sweeps;
 
     @Option(
             names = "--out",
@@ -140,6 +148,9 @@ public final class SimCommand implements Callable<Integer> {
         if (plan.portfolio().profile() == Profile.GROUPS && storage.isGiven()) {
             throw new ParameterException(spec.commandLine(), "--groups cannot be combined with --storage or --data");
         }
+        if (sweeps) {
+            return runSweeps(plan);
+        }
         if (shard != null) {
             return runShard(plan);
         }
@@ -151,7 +162,11 @@ public final class SimCommand implements Callable<Integer> {
             CampaignResult result = run(
                     plan,
                     progress -> new Campaign(
-                            simulator, plan, commandContext.nanoTime(), commandContext.threadNanos(), progress));
+                                    simulator, plan, commandContext.nanoTime(), commandContext.threadNanos(), progress)
+                            .followingSeedsWith(
+                                    time == null
+                                            ? seed -> Optional.empty()
+                                            : Sweeps.shareOf(simulator, plan.portfolio())));
             // What follows runs what failed again, to write it down.
             Optional<DirectoryCounts> counts = disks.counts();
             if (scenarios != null) {
@@ -176,6 +191,45 @@ public final class SimCommand implements Callable<Integer> {
             }
             return violationCode.exitCode(result, missing);
         }
+    }
+
+    static void requireSweeps() {
+        if (!Sweeps.areSupported()) {
+            throw new BadInputException("the sweeps do not run on Windows, which cannot sync directories");
+        }
+    }
+
+    private int runSweeps(CampaignPlan plan) throws InterruptedException {
+        requireSweeps();
+        for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!SWEEP_OPTIONS.contains(given.longestName())) {
+                throw new ParameterException(
+                        spec.commandLine(), "--sweeps cannot be combined with " + given.longestName());
+            }
+        }
+        CampaignResult result = run(
+                plan,
+                progress -> new Campaign(
+                        seed -> Sweeps.run(SweepStep.all(seed)),
+                        plan,
+                        commandContext.nanoTime(),
+                        commandContext.threadNanos(),
+                        progress));
+        List<String> missing = missing(plan, result);
+        LongFunction<String> replay = seed -> SweepStep.all(seed).replayCommand();
+        PrintWriter lines = spec.commandLine().getOut();
+        if (json) {
+            Json.print(lines, CampaignJson.of(result, missing, replay));
+        } else {
+            AnsiStyle paint = new AnsiStyle(commandContext.colours());
+            CampaignSummary summary = new CampaignSummary(lines, paint);
+            lines.println(paint.bold(
+                            "Sweeps of " + NumberFormats.count(result.totals().seeds(), "seed")) + " from "
+                    + plan.fromSeed() + ":");
+            summary.printSweeps(result);
+            summary.printVerdict(result, missing, replay);
+        }
+        return violationCode.exitCode(result, missing);
     }
 
     /** The requested work that was not done, in words. Without a last seed, the request is to run for some time. */
@@ -298,7 +352,7 @@ public final class SimCommand implements Callable<Integer> {
                     .println("seaworthy: this runs only seed " + seeds.from() + "; for so many seeds, give --seeds 1.."
                             + seeds.from());
         }
-        SeedRange range = seeds != null ? seeds : new SeedRange(1, time == null ? 1_000 : TIMED_SEED_MAX);
+        SeedRange range = seeds != null ? seeds : new SeedRange(1, time != null ? TIMED_SEED_MAX : sweeps ? 10 : 1_000);
         long last = time != null && range.size() == 1 ? TIMED_SEED_MAX : range.to();
         return new CampaignPlan(
                 range.from(),

@@ -2,6 +2,7 @@ package dev.seaworthy.cli.docs;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.sweep.SweepStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -303,7 +304,7 @@ final class PageCommandRunner implements AutoCloseable {
             boolean isNamedFile = arg.paramLabel().contains("FILE");
             for (String value : isPath || isNamedFile ? arg.originalStringValues() : List.<String>of()) {
                 // Where a seed may stand instead, a number is one.
-                if (isPath || !value.matches("\\d+")) {
+                if (isPath || (!value.matches("\\d+") && SweepStep.parse(value).isEmpty())) {
                     files.add(value);
                 }
             }

@@ -6,6 +6,7 @@ import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sweep.Sweeps;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -63,7 +64,9 @@ public record ShardRun(
             }
             CampaignPlan seeds =
                     new CampaignPlan(plan.first(chunk), plan.last(chunk), portfolio, jobs, CampaignPlan.NO_END);
-            CampaignResult result = new Campaign(simulator, seeds, nanoTime, threadNanos, sum).run();
+            CampaignResult result = new Campaign(simulator, seeds, nanoTime, threadNanos, sum)
+                    .followingSeedsWith(Sweeps.shareOf(simulator, portfolio))
+                    .run();
             sum.add(result);
             ChunkResult line = new ChunkResult(plan.first(chunk), plan.last(chunk), result);
             file.add(line);
