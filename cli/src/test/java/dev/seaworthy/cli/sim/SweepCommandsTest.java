@@ -96,6 +96,13 @@ class SweepCommandsTest {
                 CampaignJson.of(read, seed -> "seed " + seed).findValuesAsText("replay"));
     }
 
+    /** Each was once a false alarm. */
+    @ParameterizedTest
+    @ValueSource(strings = {"group-restore:57:wrong-write:0", "member-repair:1503", "host-repair:76:no-space:123"})
+    void stepPasses(String step) {
+        Shell.run("replay", step).expect(0);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -14,6 +14,7 @@ import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,12 @@ final class GroupRollback implements Trial {
     private SweptCluster start(SimFileSystem files) {
         SweptCluster cluster = history.startOthers(others, files);
         cluster.start(1, Layouts.dataOf(files));
-        cluster.settle();
+        if (history.machines().size() == 1 && files.faults().plans(Faults.Kind.WRONG_WRITE)) {
+            // As in MemberLife: a routine snapshot is not read back, and a sole host has no other copy.
+            files.faults().suspend(cluster::settle);
+        } else {
+            cluster.settle();
+        }
         return cluster;
     }
 

@@ -79,9 +79,16 @@ final class HostRepair implements Trial {
     public void run(SimFileSystem files) throws IOException {
         Path folder = Layouts.homeOf(files).resolve("attempt-" + (changesFolder ? attempts++ : 0));
         Directories.create(folder);
-        isEvacuated = isEvacuated || !repairInPlace(files, folder);
-        if (isEvacuated) {
-            evacuate(files);
+        try {
+            isEvacuated = isEvacuated || !repairInPlace(files, folder);
+            if (isEvacuated) {
+                evacuate(files);
+            }
+        } finally {
+            // Such a message also names the error of the disk, which an operator corrects first.
+            if (files.faults().struck().isPresent()) {
+                operator.warnings.removeIf(it -> it.contains(Remedy.Accept.DAMAGED_DATABASE.option));
+            }
         }
     }
 
@@ -141,9 +148,6 @@ final class HostRepair implements Trial {
 
     private boolean isDone(SimFileSystem files) throws IOException {
         boolean isDone = operator.results.stream().noneMatch(it -> it.outcome().matches("failed|skipped"));
-        if (files.faults().struck().isPresent()) {
-            operator.warnings.removeIf(it -> it.contains(Remedy.Accept.DAMAGED_DATABASE.option));
-        }
         requireNoFault(files, false);
         operator.warnings.forEach(operator::acceptAdviceOf);
         return isDone;

@@ -13,6 +13,7 @@ import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.service.repair.StoppedMember;
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.Inspector;
@@ -175,7 +176,14 @@ final class MemberRepair implements Trial {
         Path data = Layouts.dataOf(files);
         assertTrue(contentsIn(data.getParent()).containsAll(survivor.contents()), "a file of the survivor is gone");
         if (!survivor.damage().concernsDatabase() && starts(data, survivor.isDurable())) {
-            checkServed(data);
+            try {
+                checkServed(data);
+            } catch (DamagedStoreException refused) {
+                // LevelDB meets a damaged block only when it compacts, which may be at the second start.
+                if (survivor.damage().isNone() || data.toString().equals(result)) {
+                    throw refused;
+                }
+            }
         }
     }
 

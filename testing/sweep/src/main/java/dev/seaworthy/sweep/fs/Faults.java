@@ -84,6 +84,10 @@ public final class Faults {
         return Optional.ofNullable(struck);
     }
 
+    public boolean plans(Kind wanted) {
+        return struck == null && kind == wanted;
+    }
+
     public boolean has(Kind wanted) {
         return struck != null && kind == wanted;
     }
