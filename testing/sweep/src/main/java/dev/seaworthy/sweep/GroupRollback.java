@@ -1,8 +1,9 @@
 package dev.seaworthy.sweep;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.seaworthy.sweep.Checks.assertCompletes;
+import static dev.seaworthy.sweep.Checks.assertDoesNotThrow;
+import static dev.seaworthy.sweep.Checks.assertEquals;
+import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.server.repair.BackupFiles;
@@ -13,6 +14,7 @@ import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +48,12 @@ final class GroupRollback implements Trial {
     private SweptCluster start(SimFileSystem files) {
         SweptCluster cluster = history.startOthers(others, files);
         cluster.start(1, Layouts.dataOf(files));
-        cluster.settle();
+        if (history.machines().size() == 1 && files.faults().plans(Faults.Kind.WRONG_WRITE)) {
+            // As in MemberLife: a routine snapshot is not read back, and a sole host has no other copy.
+            files.faults().suspend(cluster::settle);
+        } else {
+            cluster.settle();
+        }
         return cluster;
     }
 
@@ -96,7 +103,7 @@ final class GroupRollback implements Trial {
         BackupFiles files = assertDoesNotThrow(() -> BackupFiles.verify(backup, operator));
         GroupRecover recover = new GroupRecover(operator, backup.getParent(), List.of(), List.of());
         Path ofCatalog = backup.resolveSibling("catalog");
-        assertDoesNotThrow(() -> new GroupSave(Optional.of(GroupCatalog.GROUP_ID), /* allowStale= */ false, operator)
+        assertCompletes(() -> new GroupSave(Optional.of(GroupCatalog.GROUP_ID), /* allowStale= */ false, operator)
                 .fromHosts(hosts, ofCatalog));
         Mistakes.refuseAll(List.of(
                 () -> new GroupRestore(null, null, /* replace= */ true, List.of())
