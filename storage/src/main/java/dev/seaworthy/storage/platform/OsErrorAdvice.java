@@ -29,6 +29,16 @@ public final class OsErrorAdvice {
                 .orElse(OTHERWISE);
     }
 
+    /** Whether a failure was caused by a lack of space, or by a limit of the system. It says nothing about the data. */
+    public static boolean isLackOfResources(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause.getMessage() != null && REMEDIES.keySet().stream().anyMatch(cause.getMessage()::contains)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether a message says that there was no free file descriptor, which passes when others are closed. */
     public static boolean isShortage(String message) {
         return message != null && message.contains(NO_DESCRIPTOR);

@@ -18,6 +18,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.remedy.Remedy;
 import dev.seaworthy.storage.repair.Salvage;
+import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class HostRepair implements Trial {
             }
         } finally {
             // Such a message also names the error of the disk, which an operator corrects first.
-            if (files.faults().struck().isPresent()) {
+            if (files.faults().struck().isPresent() && !files.faults().has(Faults.Kind.NO_SPACE)) {
                 operator.warnings.removeIf(it -> it.contains(Remedy.Accept.DAMAGED_DATABASE.option));
             }
         }

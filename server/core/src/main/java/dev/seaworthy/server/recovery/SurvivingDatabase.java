@@ -4,10 +4,12 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.durable.DurableLimits;
+import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.IncompatibleStateException;
+import dev.seaworthy.storage.platform.OsErrorAdvice;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
@@ -44,6 +46,7 @@ public final class SurvivingDatabase implements AutoCloseable {
                 throw new IOException(
                         "nothing was changed, because the database needs other code: " + intact.getMessage(), intact);
             }
+            requireResources(e.getCause());
             requireAccepted("the database cannot be opened, and its content would be LOST: " + e.getCause());
             files.delete(files.current());
             files.recover();
@@ -69,6 +72,7 @@ public final class SurvivingDatabase implements AutoCloseable {
                 machine.verifyCheckpoint(checkpoint);
             }
         } catch (Exception e) {
+            requireResources(e);
             requireAccepted("the database has failed its verification: " + e);
         } finally {
             files.release(checkpoint);
@@ -113,6 +117,16 @@ public final class SurvivingDatabase implements AutoCloseable {
     /** The cluster time of that command. */
     public long timeNanos() {
         return database.application().sessions().timeNanos();
+    }
+
+    /** Such a failure is no damage, so accepting it would lose an intact database. */
+    private static void requireResources(Throwable failure) throws IOException {
+        if (failure instanceof NoSpaceException || OsErrorAdvice.isLackOfResources(failure)) {
+            throw new IOException(
+                    "nothing was changed, because the database could not be checked: " + failure.getMessage()
+                            + ". Correct that, and repeat the command",
+                    failure);
+        }
     }
 
     private void requireAccepted(String damage) {
