@@ -74,8 +74,8 @@ public final class CoverageCommand implements Callable<Integer> {
             names = "--rare",
             paramLabel = "MODULE",
             split = ",",
-            description =
-                    "Also list the lines of these modules that have a branch that some seeds execute, but fewer than one in 100.")
+            description = "Also list the lines of these modules that have a branch that some seeds execute, but"
+                    + " fewer than one in 100.")
     private List<String> rare = List.of();
 
     @Option(names = "--json", description = "Print one JSON object and nothing else.")

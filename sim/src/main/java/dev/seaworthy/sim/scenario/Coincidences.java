@@ -11,6 +11,7 @@ final class Coincidences {
     private static final int FORBIDDEN_PERCENT = 30;
 
     private static final int IN_FLIGHT_PERCENT = 25;
+    private static final long RESET_NANOS = 100_000;
 
     private Coincidences() {}
 
@@ -28,7 +29,7 @@ final class Coincidences {
                         it.node(),
                         it.atNanos(),
                         it.trigger(),
-                        1,
+                        RESET_NANOS,
                         it.group()));
             }
         }

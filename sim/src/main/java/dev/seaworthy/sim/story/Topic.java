@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 enum Topic {
     ROLES(
             "Leader(ship|Loss)|_LEADER|STEP_DOWN|Campaign|Elect|ELECTION|Failover|Priority|Transfer|Vote",
-            "^is FOLLOWER.*: (?!the replica started|a message from the leader)|transfer|^decides: .*(leader|suspicion)"),
+            "^is FOLLOWER.*: (?!the replica started|a message from the leader)"
+                    + "|transfer|^decides: .*(leader|suspicion)"),
     SNAPSHOTS("(?i)snapshot|checkpoint|compact|chunk|base_moved|laggard|DurableState", "checkpoint|snapshot|database"),
     LEASES("HeldLease|KeepAlive|LockQueue|Fencing", "\\b(lease|lock|keep alive)"),
     READS(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RecordDraft;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
@@ -200,10 +201,23 @@ class SimNetworkTest {
     }
 
     @Test
+    void bytesThatRemainWhenABandwidthLimitEndsLeaveAtOnce() {
+        SimNetwork network = network(CALM);
+        network.begin(0, new Fault(1, FaultKind.BANDWIDTH, null, 0, 0, null, 50_000_000), 2);
+
+        network.route(0, 1, 2, 1, 10_000_000);
+
+        assertTrue(network.deliveryNanos(0) > 50_000_000 && network.deliveryNanos(0) < 80_000_000);
+    }
+
+    @Test
     void narrowLinkDelaysEachByteAndDropsMessagesThatWouldWaitTooLong() {
         for (int id = 1; id <= 20; id++) {
-            SimNetwork network = network(CALM);
-            network.begin(0, storm(id, FaultKind.BANDWIDTH), 2);
+            Scenario lasting = new RecordDraft<>(QuietScenario.of(5, 3, CALM, new DiskSpec(1_000, 1_000, 1_000, 1_000)))
+                    .set("healNanos", 60_000_000_000L)
+                    .build();
+            SimNetwork network = new SimNetwork(lasting, new KeyedRandom(lasting.seed()));
+            network.begin(0, new Fault(id, FaultKind.BANDWIDTH, null, 0, 0, null, lasting.healNanos()), 2);
             long last = 0;
             int arrived = 0;
             for (int i = 0; i < 2_000; i++) {

@@ -260,6 +260,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("54d6fa672ff31d2fb330e8d0809ce21f", digest.hex());
+        assertEquals("ab93a586185932404671ff17a0550173", digest.hex());
     }
 }
