@@ -199,6 +199,11 @@ class ScenarioGeneratorTest {
                 }
             }
         }
+        for (long seed = 0; seed < 50; seed++) {
+            ScenarioGenerator.generate(seed, new Portfolio(0, Profile.CANARY, Hazards.ALL)).faults().stream()
+                    .filter(it -> it.trigger() != null)
+                    .forEach(it -> triggers.add(it.trigger().event()));
+        }
         assertEquals(EnumSet.allOf(FaultKind.class), kinds);
         assertEquals(EnumSet.complementOf(EnumSet.of(PartitionShape.LINKS)), shapes);
         assertEquals(EnumSet.allOf(TriggerEvent.class), triggers);
