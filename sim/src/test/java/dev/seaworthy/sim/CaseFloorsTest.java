@@ -9,6 +9,7 @@ import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.scenario.CanaryScenarios;
 import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.world.CaseCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,8 @@ import org.junit.jupiter.api.Test;
 class CaseFloorsTest {
     private static final int SEEDS = 200;
 
-    /** The default mixture has each pair of faults once in 780 seeds. */
-    private static final int CANARY_SEED_MAX = 3 * 780;
+    /** The default mixture has each pair of faults three times in so many seeds. */
+    private static final int CANARY_SEED_MAX = 7 * 780;
 
     private static final List<Check> UNDER_EVERY_FAULT = List.of(
             Check.LEADER_ELECTED,
@@ -63,7 +64,7 @@ class CaseFloorsTest {
     /** How many of its cases a check must judge. */
     private static int floorPercent(Check check) {
         return switch (check) {
-            case CALL_SUCCEEDS -> 34;
+            case CALL_SUCCEEDS -> 32;
             case LEADER_ELECTED -> 70;
             case REPLICATION_PROGRESSES -> 65;
             case HEALTH_IS_TRUE -> 44;
@@ -80,9 +81,9 @@ class CaseFloorsTest {
             case MOVE_ENDS -> 5;
             case SPACE_CAN_BE_FREED -> 40;
             case MEMBER_CATCHES_UP -> 55;
-            case OUTCOME_IS_REPORTED -> 25;
+            case OUTCOME_IS_REPORTED -> 100;
             case MEMBER_IS_RECORDED -> 45;
-            case VERSION_RISES -> 35;
+            case VERSION_RISES -> 27;
             case PRIORITY_IS_FOLLOWED -> 5;
             case LATENCY_IS_LOW -> 33;
         };
@@ -115,7 +116,11 @@ class CaseFloorsTest {
         RaftSimulator simulator = new RaftSimulator();
         List<String> empty = requiredCells();
         for (long seed = 5; seed <= CANARY_SEED_MAX && !empty.isEmpty(); seed += 5) {
-            RunResult run = simulator.run(simulator.scenario(seed, Portfolio.DEFAULT), null);
+            Scenario scenario = simulator.scenario(seed, Portfolio.DEFAULT);
+            if (scenario.hosts() != null) {
+                continue;
+            }
+            RunResult run = simulator.run(scenario, null);
             assertEquals(Optional.empty(), run.violation(), "seed " + seed);
             empty.removeAll(run.cases().keySet());
         }

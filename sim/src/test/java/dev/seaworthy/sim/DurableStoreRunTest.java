@@ -21,8 +21,10 @@ class DurableStoreRunTest {
     private static final Portfolio DURABLE = new Portfolio(0, Profile.DURABLE, Hazards.ALL);
 
     /** A checkpoint is replaced during its transfer in only about one of 200 seeds. */
-    private static final long REPLACES_A_CHECKPOINT = 400;
+    private static final long REPLACES_A_CHECKPOINT = 49;
 
+    /** A receiver stalls in few seeds. */
+    private static final long STALLS_A_RECEIVER = 29;
     /** An installation waits for queries in few seeds. */
     private static final long INSTALL_WAITS = 102;
 
@@ -34,7 +36,7 @@ class DurableStoreRunTest {
         EnumSet<DurableProbe> missed = EnumSet.allOf(DurableProbe.class);
         for (long seed : LongStream.concat(
                         LongStream.rangeClosed(1, 20),
-                        LongStream.of(REPLACES_A_CHECKPOINT, INSTALL_WAITS, EXPIRES_A_QUERY))
+                        LongStream.of(REPLACES_A_CHECKPOINT, STALLS_A_RECEIVER, INSTALL_WAITS, EXPIRES_A_QUERY))
                 .toArray()) {
             RunResult result = ScenarioRun.run(ScenarioGenerator.generate(seed, DURABLE), null);
 

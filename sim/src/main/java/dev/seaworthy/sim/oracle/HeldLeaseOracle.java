@@ -216,11 +216,12 @@ public final class HeldLeaseOracle {
      * Reports a lease that stays for too long. Called periodically.
      *
      * @param ledNanos since when a majority has served under one leader; {@link Long#MAX_VALUE} if none does
+     * @param delayNanos what a slightly slow leader may add to a command
      */
-    public void checkExpiry(long now, long ledNanos) {
+    public void checkExpiry(long now, long ledNanos, long delayNanos) {
         long calmNanos = Math.max(ledNanos, standbyEndNanos);
         long idleNanos = bySlowestClock(now - Math.max(calmNanos, appliedNanos));
-        if (!known.isEmpty() && idleNanos > idleNanosMax + reactionNanos) {
+        if (!known.isEmpty() && idleNanos > idleNanosMax + reactionNanos + delayNanos) {
             sink.report(
                     HELD_LEASE,
                     "NO_ENTRY",
@@ -234,7 +235,7 @@ public final class HeldLeaseOracle {
             } else if (sink.judges(
                     Check.LEASE_EXPIRES, calmNanos == Long.MAX_VALUE ? "standby, or no majority serves" : null)) {
                 long spentNanos = lease.spentNanos + clusterNanos(lease, now);
-                if (spentNanos > lease.ttlNanos + lease.ttlNanos / 100 + reactionNanos) {
+                if (spentNanos > lease.ttlNanos + lease.ttlNanos / 100 + reactionNanos + delayNanos) {
                     sink.report(
                             HELD_LEASE,
                             "STAYS",

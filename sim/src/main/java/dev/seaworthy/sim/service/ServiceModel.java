@@ -219,13 +219,12 @@ public final class ServiceModel {
     /** The same for the call itself, which need not wait until what follows from an election is over. */
     public String excuseOfCall(int node, long arrivedNanos) {
         long calmNanos = arrivedNanos - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
-        // The others learn of the end of a fault, such as a full disk, only with the next periodic message.
-        long healthyNanosMin = world.now() - arrivedNanos + TimeBound.CALL.nanos(world.scenario());
-        IntPredicate isSettled = it -> follows(it) && world.disturbances().healthyNanos(it) >= healthyNanosMin;
-        return servingSinceNanos(node) <= arrivedNanos
-                        && calmNanos >= aftermathNanos()
-                        && isSettled.test(node)
-                        && isQuorum(replicas.oracles().committedConfiguration(), isSettled)
+        // A leader learns that a follower has space again only with the next periodic message.
+        long fullNanos = Math.max(
+                world.faults().lastActiveNanos(FaultKind.FULL_DISK),
+                world.faults().lastActiveNanos(FaultKind.LOW_SPACE));
+        boolean hadFullDisk = fullNanos >= 0 && fullNanos > arrivedNanos - TimeBound.CALL.nanos(world.scenario());
+        return servingSinceNanos(node) <= arrivedNanos && calmNanos >= aftermathNanos() && !hadFullDisk
                 ? null
                 : excuse(node, arrivedNanos);
     }

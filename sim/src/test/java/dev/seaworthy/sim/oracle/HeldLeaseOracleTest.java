@@ -118,15 +118,15 @@ class HeldLeaseOracleTest {
 
     @Test
     void aLogWithoutEntriesIsReportedWhileThereAreLeases() {
-        oracle.checkExpiry(1_350 * MILLI, 0);
+        oracle.checkExpiry(1_350 * MILLI, 0, 0);
         assertEquals(List.of(), violations);
-        oracle.checkExpiry(1_400 * MILLI, 0);
+        oracle.checkExpiry(1_400 * MILLI, 0, 0);
         assertEquals(List.of("NO_ENTRY"), violations);
     }
 
     private void calm(long sinceMillis, long untilMillis) {
-        oracle.checkExpiry(sinceMillis * MILLI, sinceMillis * MILLI);
+        oracle.checkExpiry(sinceMillis * MILLI, sinceMillis * MILLI, 0);
         oracle.applied(untilMillis * MILLI);
-        oracle.checkExpiry(untilMillis * MILLI, sinceMillis * MILLI);
+        oracle.checkExpiry(untilMillis * MILLI, sinceMillis * MILLI, 0);
     }
 }

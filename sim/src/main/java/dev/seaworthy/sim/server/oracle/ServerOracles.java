@@ -217,7 +217,10 @@ public final class ServerOracles {
         records.checkProgress(relayLimitNanos);
         timers.checkProgress(log.latest().clusterNanos());
         versions.checkProgress();
-        leases.checkExpiry(cluster.now(), cluster.service().servingSinceNanos());
+        leases.checkExpiry(
+                cluster.now(),
+                cluster.service().servingSinceNanos(),
+                cluster.service().leaderDelayNanos());
     }
 
     /** A client begins a write that it must not execute twice. */
