@@ -134,11 +134,11 @@ class CampaignCommandTest {
 
     @Test
     void aBugThatIsMissedIsNamed() {
-        String out = run(PLANTED, "--bugs vote-not-persisted,lease-from-receipt --hunt-seeds 2")
+        String out = run(PLANTED, "--bugs vote-not-persisted,unknown-join-keeps-its-entry --hunt-seeds 2")
                 .expect(1)
                 .out();
 
-        assertTrue(out.contains("1 of 2 bugs found.") && out.contains("Not found: lease-from-receipt"), out);
+        assertTrue(out.contains("1 of 2 bugs found.") && out.contains("Not found: unknown-join-keeps-its-entry"), out);
     }
 
     @Test

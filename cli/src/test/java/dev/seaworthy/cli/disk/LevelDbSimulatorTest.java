@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class LevelDbSimulatorTest {
     /** Seeds whose power failures tear batches. */
-    private static final long[] SEEDS = {1, 35};
+    private static final long[] SEEDS = {1, 2, 3};
 
     private final RaftSimulator simulated = new RaftSimulator();
 

@@ -57,7 +57,7 @@ class ExplanationTest {
             195 | the fault 'full disk' began
             144 | : enable permissions
             144 | MemberChangeExecution.write
-            371 | g2: opens n1#3 with entries up to 0
+            371 | n2 started with an empty log, restarted in term 3
             035 | and waits for
             188 | the fault 'stall disk' began; n1 n2 n3 had a disk that stopped
             188 | logged “reads its log from entry 2 on”

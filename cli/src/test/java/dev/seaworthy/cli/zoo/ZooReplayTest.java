@@ -97,7 +97,7 @@ class ZooReplayTest {
         Files.writeString(file, Files.readString(file).replace("\"culprit\": \"", "\"culprit\": \"other "));
 
         assertTrue(
-                zoo("--record", "--from", "90", "--seeds", "60").expect(0).out().contains("1 of 1 bug found."));
+                zoo("--record", "--from", "300", "--seeds", "60").expect(0).out().contains("1 of 1 bug found."));
     }
 
     @Test
