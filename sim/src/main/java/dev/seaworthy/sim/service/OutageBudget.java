@@ -35,7 +35,7 @@ final class OutageBudget {
     private final World world;
     private final ServiceModel service;
     private final List<String> outages = new ArrayList<>();
-    /** By leader and successor, when the last transfer for a priority has ended. */
+    /** By leader and successor, when the last transfer for a priority has begun. */
     private final Map<List<Object>, Long> preferredNanos = new LinkedHashMap<>();
 
     private long renewedNanos;
@@ -98,13 +98,11 @@ final class OutageBudget {
     }
 
     /** The faults of an unstable preferred member renew the budget, but not its right to lead. */
-    void onTransferForPriority(int leader, Member target) {
-        Long lastNanos = preferredNanos.put(List.of(leader, target), world.now());
+    void onTransferForPriority(int leader, Member target, long begunNanos) {
+        Long lastNanos = preferredNanos.put(List.of(leader, target), begunNanos);
         if (lastNanos != null
-                && world.now() - lastNanos
-                        < Math.min(
-                                (BACKOFF_UNITS - 2) * world.timeoutNanos(),
-                                world.disturbances().healthyNanos(leader) - world.timeoutNanos())) {
+                && begunNanos - lastNanos < (BACKOFF_UNITS - 2) * world.timeoutNanos()
+                && world.disturbances().healthyNanos(leader) > world.now() - lastNanos) {
             report(
                     Obligation.AVAILABILITY,
                     "OUTAGE_BUDGET",

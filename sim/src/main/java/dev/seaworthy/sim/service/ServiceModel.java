@@ -330,7 +330,13 @@ public final class ServiceModel {
     public void check() {
         openWindows();
         int leader = leader();
-        if (isStrict && sinceNanos == NEVER && (leader == 0 || isHealthy(leader)) && elections.canElect()) {
+        // A snapshot takes as long as its rate limit demands.
+        boolean sendsSnapshot = monitor.chunkNanos() > world.now() - TimeBound.REACTION.nanos(world.scenario());
+        if (isStrict
+                && sinceNanos == NEVER
+                && !sendsSnapshot
+                && (leader == 0 || isHealthy(leader))
+                && elections.canElect()) {
             budget.onSettling(world.scenario().progressUnitNanos() / 2);
         }
         dueIndex = lastIndex;

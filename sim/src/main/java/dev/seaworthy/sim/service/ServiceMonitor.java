@@ -7,7 +7,6 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
-import java.util.BitSet;
 import java.util.List;
 
 /** Derives from the effects of a group's replicas how far each has come, and which outages they cause. */
@@ -26,7 +25,8 @@ public final class ServiceMonitor {
     private final long[] appliedIndexes;
     private final long[] chunks;
     private final int[] leaders;
-    private final BitSet transfersForPriority = new BitSet();
+    /** When its transfer for a priority has begun; 0 if it has none. */
+    private final long[] priorityTransferNanos;
 
     private long chunkNanos = Long.MIN_VALUE;
     private long electedNanos;
@@ -38,6 +38,7 @@ public final class ServiceMonitor {
         this.service = service;
         appliedIndexes = new long[world.scenario().nodes() + 1];
         chunks = new long[appliedIndexes.length];
+        priorityTransferNanos = new long[appliedIndexes.length];
         leaders = new int[appliedIndexes.length];
     }
 
@@ -66,9 +67,9 @@ public final class ServiceMonitor {
         } else if (effect instanceof Effect.EndTransfer end) {
             onTransfer(node);
             transferring &= node != service.leader();
-            if (transfersForPriority.get(node)) {
-                transfersForPriority.clear(node);
-                service.budget.onTransferForPriority(node, end.target());
+            if (priorityTransferNanos[node] != 0) {
+                service.budget.onTransferForPriority(node, end.target(), priorityTransferNanos[node]);
+                priorityTransferNanos[node] = 0;
             }
             if (end.reason() == Reason.TRANSFER_TIMED_OUT && service.isStrict()) {
                 service.budget.onFutileTransfer(node, (int) end.target().nodeId());
@@ -80,7 +81,7 @@ public final class ServiceMonitor {
         if (change.role() == RoleName.LEADER) {
             electedNanos = world.now();
             transferring = false;
-            transfersForPriority.clear(node);
+            priorityTransferNanos[node] = 0;
             service.onElected();
         } else if (change.reason() == Reason.DISK_STALLED && node == service.leader()) {
             service.budget.onSteppedDownForItsDisk(node, electedNanos);
@@ -111,7 +112,7 @@ public final class ServiceMonitor {
 
     void onProbe(int node, Enum<?> probe) {
         if (probe == ReplicaProbe.TRANSFER_FOR_PRIORITY) {
-            transfersForPriority.set(node);
+            priorityTransferNanos[node] = world.now();
         }
         hasHandedOver |= BEGIN_BACKOFF.contains(probe);
         if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
