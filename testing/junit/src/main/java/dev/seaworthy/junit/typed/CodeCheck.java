@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>It starts at the commands, callbacks and initializers of the rules, and at what the codecs call for their data. It
  * follows calls within the {@link OwnCode}, and reads of static fields to their initializers. An {@link Hazard#INPUT}
- * that the rules reach directly is an error. Any other finding is a warning, so that tests which passed with an earlier
- * release keep passing. For a single use.
+ * that a command certainly reaches is an error, and any other finding is a warning. For a single use.
  */
 final class CodeCheck {
 
@@ -37,17 +36,17 @@ final class CodeCheck {
 
     record Warning(Hazard hazard, String message) {}
 
-    /** How code is reached. A direct route has only calls of known methods, in the folder or jar of the rules. */
-    private record Route(String origin, boolean isDirect) {
-        Route indirect() {
-            return new Route(origin, false);
+    /** How code is reached. It is not certain if the origin may never run the code, or may not use its result. */
+    private record Route(String origin, boolean isCertain) {
+        Route certainIf(boolean condition) {
+            return new Route(origin, isCertain && condition);
         }
     }
 
     private final Class<?> rules;
     private final OwnCode code;
 
-    /** Whether each was reached by a direct route. */
+    /** Whether each was reached by a certain route. */
     private final Map<CompiledMethod, Boolean> visited = new LinkedHashMap<>();
 
     private final Set<Class<?>> instantiated = new LinkedHashSet<>();
@@ -72,10 +71,10 @@ final class CodeCheck {
     }
 
     private void visitSignature(Method method) {
-        Route route = new Route(method.getDeclaringClass().getSimpleName() + "." + method.getName(), false);
-        visitData(route, method.getGenericParameterTypes());
-        visitData(route, method.getGenericReturnType());
-        visitData(route, method.getGenericExceptionTypes());
+        Route route = new Route(method.getDeclaringClass().getSimpleName() + "." + method.getName(), true);
+        visitData(route, true, method.getGenericParameterTypes());
+        visitData(route, false, method.getGenericReturnType());
+        visitData(route, false, method.getGenericExceptionTypes());
     }
 
     private void visitRules(Map<String, ServiceMethod> declared) {
@@ -97,23 +96,29 @@ final class CodeCheck {
                     .forEach((call, route) -> List.copyOf(instantiated).stream()
                             .filter(code.classOf(call).orElseThrow()::isAssignableFrom)
                             .flatMap(type -> code.resolve(call, type).stream())
-                            .forEach(it -> visit(it, route.indirect())));
+                            .forEach(it -> visit(it, route.certainIf(false))));
         }
     }
 
-    private void visitData(Route route, Type... roots) {
+    /** @param isDecoded whether replicas construct such values from bytes, as opposed to only encoding them */
+    private void visitData(Route route, boolean isDecoded, Type... roots) {
         Set<Class<?>> types = DataTypes.within(roots);
         code.include(types);
         instantiated.addAll(types);
         for (Class<?> type : types) {
             for (CompiledMethod method : code.methodsOf(type).toList()) {
-                if (type.isRecord() && (isAccessor(method, type) || isCanonicalConstructor(method, type))
-                        || IMPLICIT_METHODS.contains(method.name())
-                        || code.isCallback(method)) {
+                if (type.isRecord() && isAccessor(method, type)) {
                     visit(method, route);
+                } else if (type.isRecord() && isCanonicalConstructor(method, type)) {
+                    // A default for a missing component is not computed again when the record is decoded.
+                    visit(method, route.certainIf(isDecoded && !method.testsForNull()));
+                } else if (IMPLICIT_METHODS.contains(method.name()) || code.isCallback(method)) {
+                    visit(method, route.certainIf(false));
                 }
             }
-            Stream.of(type.getDeclaredFields()).filter(Field::isEnumConstant).forEach(it -> visitField(it, route));
+            Stream.of(type.getDeclaredFields())
+                    .filter(Field::isEnumConstant)
+                    .forEach(it -> visitField(it, route.certainIf(isDecoded)));
         }
     }
 
@@ -132,17 +137,16 @@ final class CodeCheck {
                         .equals(MethodType.methodType(void.class, components).descriptorString());
     }
 
-    private void visit(CompiledMethod method, Route caller) {
-        Route route = code.isBesideRules(method.owner()) ? caller : caller.indirect();
-        Boolean wasDirect = visited.get(method);
-        if (wasDirect != null && (wasDirect || !route.isDirect())) {
+    private void visit(CompiledMethod method, Route route) {
+        Boolean wasCertain = visited.get(method);
+        if (wasCertain != null && (wasCertain || !route.isCertain())) {
             return;
         }
-        visited.put(method, route.isDirect());
+        visited.put(method, route.isCertain());
         for (Call call : method.calls()) {
             Hazard.of(call, method).ifPresent(it -> report(it, method, call, route));
             if (call.kind() == Call.Kind.READ) {
-                code.fieldOf(call).ifPresent(it -> visitField(it, route.indirect()));
+                code.fieldOf(call).ifPresent(it -> visitField(it, route));
             } else if (call.kind() != Call.Kind.WRITE) {
                 code.classOf(call).ifPresent(it -> follow(call, it, route));
             }
@@ -154,7 +158,7 @@ final class CodeCheck {
         boolean isAtOrigin = route.origin().equals(method.describe())
                 || (route.origin().endsWith("<clinit>") && method.name().equals("<clinit>"));
         String message = finding + (isAtOrigin ? "" : " during " + route.origin()) + hazard.advice();
-        if (hazard == Hazard.INPUT && route.isDirect()) {
+        if (hazard == Hazard.INPUT && route.isCertain()) {
             throw new IllegalStateException(message);
         }
         warnings.putIfAbsent(finding, new Warning(hazard, message));
@@ -174,7 +178,7 @@ final class CodeCheck {
             instantiated.add(type);
             code.declaredBy(type).filter(code::isCallback).forEach(it -> visit(it, route));
         }
-        initializersOf(type).filter(it -> it.assignedField() == null).forEach(it -> visit(it, route.indirect()));
+        initializersOf(type).filter(it -> it.assignedField() == null).forEach(it -> visit(it, route.certainIf(false)));
     }
 
     private void visitField(Field field, Route route) {
@@ -182,19 +186,21 @@ final class CodeCheck {
         if (Declaration.class.isAssignableFrom(type) && field.trySetAccessible()) {
             Object declaration = Reflection.call(() -> field.get(null));
             if (declaration instanceof Table<?, ?> table) {
-                visitData(route, table.keyType(), table.valueType());
+                visitData(route, true, table.keyType(), table.valueType());
             } else if (declaration instanceof Topic<?> topic) {
-                visitData(route, topic.eventType());
+                visitData(route, false, topic.eventType());
             }
         }
         if (type == System.Logger.class || type.getName().matches(".*\\.Log(ger)?")) {
             return;
         }
+        // A flag or a text may serve only logging, and an object may keep what its constructor has read to itself.
+        boolean isValue = type.isEnum() || type.isPrimitive() && type != boolean.class;
         for (CompiledMethod part : initializersOf(field.getDeclaringClass()).toList()) {
-            if (part.assignedField() == null
-                    || field.getName().equals(part.assignedField())
-                    || (!type.isPrimitive() && part.reads(field))) {
-                visit(part, route);
+            if (field.getName().equals(part.assignedField())) {
+                visit(part, route.certainIf(isValue));
+            } else if (part.assignedField() == null || (!type.isPrimitive() && part.reads(field))) {
+                visit(part, route.certainIf(false));
             }
         }
     }

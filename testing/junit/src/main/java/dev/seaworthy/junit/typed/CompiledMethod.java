@@ -20,12 +20,14 @@ import java.util.spi.ToolProvider;
  * @param name {@code <init>} for a constructor, and {@code <clinit>} for a static initializer
  * @param descriptor the JVM's notation of the parameter and return types
  */
-record CompiledMethod(Class<?> owner, String name, String descriptor, boolean isPrivate, List<Call> calls) {
+record CompiledMethod(
+        Class<?> owner, String name, String descriptor, boolean isPrivate, boolean testsForNull, List<Call> calls) {
     private static final Pattern SECTION = Pattern.compile("\\n(?= {0,2}\\S)");
     private static final Pattern HEADER =
             Pattern.compile("  (?:static \\{\\}|(?:.* )?(\\S+)\\().*\\R +descriptor: (\\S+)");
     private static final Pattern BOOTSTRAP = Pattern.compile("  (\\d+): #");
     private static final Pattern DYNAMIC = Pattern.compile("// InvokeDynamic #(\\d+):");
+    private static final Pattern NULL_TEST = Pattern.compile(": if(non)?null |requireNonNullElse|Optional.ofNullable");
     private static final Pattern WRITE = Pattern.compile("(?m)^ +\\d+: putstatic .*$");
     private static final Pattern CALL = Pattern.compile("(?:(invoke\\w+|getstatic|putstatic) .*// (?:\\w*Method|Field)"
             + "|(REF_(?:invoke|new)\\w+)) (?:(\\S+)\\.)?\"?([^\\s.\"]+)\"?:(\\S+)");
@@ -82,8 +84,13 @@ record CompiledMethod(Class<?> owner, String name, String descriptor, boolean is
                         : Objects.requireNonNullElse(header.group(1), "<clinit>");
                 boolean isPrivate = section.startsWith("  private ");
                 for (String part : name.equals("<clinit>") ? splitAfterWrites(section) : List.of(section)) {
-                    methods.add(
-                            new CompiledMethod(type, name, header.group(2), isPrivate, calls(type, part, bootstraps)));
+                    methods.add(new CompiledMethod(
+                            type,
+                            name,
+                            header.group(2),
+                            isPrivate,
+                            NULL_TEST.matcher(part).find(),
+                            calls(type, part, bootstraps)));
                 }
             }
         }

@@ -9,18 +9,16 @@ import java.util.stream.Stream;
 enum Hazard {
     /** A source of values on which simulated replicas can agree although real ones do not. */
     INPUT(
-            "java\\.(\\w+\\.)+\\w+\\.now\\((?!Ljava/time/Clock)",
-            "java\\.time\\.(Clock\\.system\\w*|ZoneId\\.systemDefault)\\(",
+            "java\\.(\\w+\\.)+\\w+\\.(now|dateNow)\\((?!Ljava/time/Clock)",
+            "java\\.time\\.(Clock\\.(system\\w*|tick[A-Z]\\w+)|InstantSource\\.system|ZoneId\\.systemDefault)\\(",
             "java\\.lang\\.(System\\.(currentTimeMillis|getenv|getProperty)|Math\\.random)\\(",
             "java\\.lang\\.(Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean)\\(",
             "java\\.util\\.(UUID\\.randomUUID|concurrent\\.ThreadLocalRandom\\.current)\\(",
-            "java\\.(\\w+\\.)+(\\w*Random|Date)\\.<init>\\(\\)"),
+            "java\\.(\\w+\\.)+(\\w*Random|Date)\\.<init>\\(\\)",
+            "java\\.util\\.(\\w*Calendar\\.getInstance\\(|GregorianCalendar\\.<init>\\((?!I))"),
 
-    /** Any other such source. Additions belong here, because an {@link #INPUT} fails existing tests. */
-    OTHER_INPUT(
-            "java\\.time\\.(Clock\\.tick[A-Z]\\w+|InstantSource\\.system)\\(",
-            "java\\.time\\.chrono\\.\\w+\\.dateNow\\((?!Ljava/time/Clock)",
-            "java\\.util\\.(\\w*Calendar\\.getInstance\\(|GregorianCalendar\\.<init>\\((?!I))",
+    /** A source that often serves only logging, or that the runs expose if a result depends on it. */
+    DOUBTFUL_INPUT(
             "java\\.lang\\.(System\\.(nanoTime|getProperties)|StrictMath\\.random|ProcessHandle\\.current)\\(",
             "java\\.lang\\.(Runtime\\.(availableProcessors|\\w+Memory)\\(|management\\.ManagementFactory\\.)",
             "java\\.util\\.((Locale|TimeZone)\\.getDefault\\(|prefs\\.Preferences\\.)",
@@ -54,6 +52,8 @@ enum Hazard {
     private static final Pattern CALENDAR_RESET =
             Pattern.compile(NEW_CALENDAR + "(setTime\\(|setTimeInMillis\\(|clear\\(\\))");
 
+    private static final Pattern CALENDAR_USE = Pattern.compile(NEW_CALENDAR + "(set\\(|isLeapYear\\()");
+
     private final Pattern calls;
 
     Hazard(String... calls) {
@@ -63,9 +63,13 @@ enum Hazard {
     static Optional<Hazard> of(Call call, CompiledMethod caller) {
         Optional<Hazard> found =
                 Stream.of(values()).filter(it -> call.matches(it.calls)).findFirst();
+        if (call.matches(NEW_CALENDAR) && caller.calls().stream().anyMatch(it -> it.matches(CALENDAR_USE))) {
+            // The result may not depend on the present.
+            found = found.map(any -> DOUBTFUL_INPUT);
+        }
         // A calendar begins at the present, but its creator may replace that. Then only its time zone matters.
         return call.matches(NEW_CALENDAR) && caller.calls().stream().anyMatch(it -> it.matches(CALENDAR_RESET))
-                ? found.filter(any -> !call.descriptor().contains("TimeZone"))
+                ? found.filter(any -> !call.descriptor().contains("TimeZone")).map(any -> DOUBTFUL_INPUT)
                 : found;
     }
 

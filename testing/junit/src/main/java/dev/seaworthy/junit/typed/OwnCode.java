@@ -26,13 +26,10 @@ final class OwnCode {
     }
 
     boolean contains(Class<?> type) {
-        return dataTypes.contains(type) || isBesideRules(type);
-    }
-
-    boolean isBesideRules(Class<?> type) {
-        return Objects.equals(
-                type.getProtectionDomain().getCodeSource(),
-                rules.getProtectionDomain().getCodeSource());
+        return dataTypes.contains(type)
+                || Objects.equals(
+                        type.getProtectionDomain().getCodeSource(),
+                        rules.getProtectionDomain().getCodeSource());
     }
 
     /** Empty for the class of a library. */

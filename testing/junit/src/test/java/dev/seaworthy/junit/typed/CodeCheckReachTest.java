@@ -1,6 +1,7 @@
 package dev.seaworthy.junit.typed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TimeZone;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -116,16 +118,16 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void constructorOfAnArgumentIsAWarning() {
-        assertWarns("new Offer calls Instant.now during Nested.place", Nested.class, tx -> new Nested() {});
-        assertWarns("new Offer calls Instant.now during Timed.expire", Timed.class, tx -> new Timed() {});
+    void constructorOfAnArgumentFails() {
+        assertFails("new Offer calls Instant.now during Nested.place", Nested.class, tx -> new Nested() {});
+        assertFails("new Offer calls Instant.now during Timed.expire", Timed.class, tx -> new Timed() {});
     }
 
     @Test
-    void accessorOfAResultOrOfAnErrorIsAWarning() {
+    void accessorOfAResultOrOfAnErrorFails() {
         String call = "Stamp.millis calls System.currentTimeMillis during ";
-        assertWarns(call + "Returning.stamp", Returning.class, tx -> new Returning() {});
-        assertWarns(call + "Throwing.place", Throwing.class, tx -> new Throwing() {});
+        assertFails(call + "Returning.stamp", Returning.class, tx -> new Returning() {});
+        assertFails(call + "Throwing.place", Throwing.class, tx -> new Throwing() {});
     }
 
     record Reading(Transaction tx) implements Job {
@@ -148,9 +150,9 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void recordOfATableOrOfATopicIsAWarning() {
-        assertWarns("new Offer calls Instant.now during Reading.run", Job.class, Reading::new);
-        assertWarns("Stamp.millis calls System.currentTimeMillis during Publishing.run", Job.class, Publishing::new);
+    void recordOfATableOrOfATopicFails() {
+        assertFails("new Offer calls Instant.now during Reading.run", Job.class, Reading::new);
+        assertFails("Stamp.millis calls System.currentTimeMillis during Publishing.run", Job.class, Publishing::new);
     }
 
     @Test
@@ -198,13 +200,10 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void settingInAConstantIsAWarning() {
-        assertEquals(
-                List.of(
-                        "Settings.<clinit> calls System.getenv during BySetting.run",
-                        "Settings.<clinit> calls Integer.getInteger during BySetting.run"),
-                warnings(Job.class, tx -> new BySetting()));
-        assertWarns("Plan.<clinit> calls Long.getLong during Plans.limit", Plans.class, tx -> new Plans() {});
+    void settingInAConstantFails() {
+        assertFails(
+                "Settings.<clinit> calls Integer.getInteger during BySetting.run", Job.class, tx -> new BySetting());
+        assertFails("Plan.<clinit> calls Long.getLong during Plans.limit", Plans.class, tx -> new Plans() {});
     }
 
     static final class Metrics {
@@ -289,9 +288,37 @@ class CodeCheckReachTest {
     }
 
     @Test
-    void otherWallClockIsAWarning() {
-        assertWarns("ByCalendar.run calls Calendar.getInstance", Job.class, tx -> new ByCalendar());
-        assertWarns("BySource.run calls InstantSource.system", Job.class, tx -> new BySource());
+    void everyWallClockFails() {
+        assertFails("ByCalendar.run calls Calendar.getInstance", Job.class, tx -> new ByCalendar());
+        assertFails("BySource.run calls InstantSource.system", Job.class, tx -> new BySource());
+    }
+
+    static final class Flags {
+        static final boolean DEBUG = Boolean.getBoolean("debug");
+    }
+
+    record Ticket(UUID id) {
+        Ticket {
+            id = id == null ? UUID.randomUUID() : id;
+        }
+    }
+
+    interface Tickets {
+        default boolean check(Ticket ticket) {
+            Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone("UTC"));
+            calendar.set(2000, Calendar.JANUARY, 1);
+            return Flags.DEBUG || calendar.get(Calendar.DAY_OF_WEEK) == 1;
+        }
+    }
+
+    @Test
+    void defaultsFlagsAndCalendarsThatAreSetAreOnlyWarnings() {
+        assertEquals(
+                List.of(
+                        "new Ticket calls UUID.randomUUID during Tickets.check",
+                        "Tickets.check calls Calendar.getInstance",
+                        "Flags.<clinit> calls Boolean.getBoolean during Tickets.check"),
+                warnings(Tickets.class, tx -> new Tickets() {}));
     }
 
     record Risky(HttpClient client, File file, List<String> words) implements Job {
@@ -351,8 +378,11 @@ class CodeCheckReachTest {
         assertEquals(List.of(), warnings(Job.class, Correct::new));
     }
 
-    private static <S> void assertWarns(String expected, Class<S> type, Function<Transaction, S> rules) {
-        assertEquals(List.of(expected), warnings(type, rules));
+    private static <S> void assertFails(String expected, Class<S> type, Function<Transaction, S> rules) {
+        assertEquals(
+                expected,
+                withoutRemedy(assertThrows(IllegalStateException.class, () -> warnings(type, rules))
+                        .getMessage()));
     }
 
     private static <S> List<String> warnings(Class<S> type, Function<Transaction, S> rules) {
