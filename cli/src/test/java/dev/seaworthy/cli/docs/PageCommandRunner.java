@@ -65,6 +65,7 @@ final class PageCommandRunner implements AutoCloseable {
             // They write into the sources, or take hours.
             Map.entry("zoo --record", "ZooReplayTest"),
             Map.entry("zoo --seeds 10000", "ZooTest"),
+            Map.entry("zoo --dir testing/zoo/missed --time 10m", "ZooTest"),
             Map.entry("zoo mutants --sample 240", "MutantRunnerTest"));
 
     private static final Set<String> LONG = Set.of("cluster", "torture", "doctor");
