@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import java.io.IOException;
@@ -27,6 +28,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("e2e")
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DegradedDatabaseTest {
+    /**
+     * More than a leader sends without an acknowledgement. Those wait in its queue until it connects again, so a member
+     * that restarts quickly can still get them, and would need no checkpoint.
+     */
+    private static final int COMMANDS = 2 * Limits.DEFAULT.inflightMessagesMax();
+
     private enum Defect {
         DAMAGED,
         UNOPENABLE,
@@ -102,11 +109,11 @@ class DegradedDatabaseTest {
         propose(cluster.server(3), "add");
         assertEquals(1, read(cluster.server(3)));
         cluster.stop(3);
-        for (int i = 0; i < 29; i++) {
+        for (int i = 1; i < COMMANDS; i++) {
             propose(cluster.server(1), "add");
         }
         for (long id = 1; id <= 2; id++) {
-            assertEquals(30, read(cluster.server(id)));
+            assertEquals(COMMANDS, read(cluster.server(id)));
             cluster.server(id).takeSnapshot().join();
         }
     }
@@ -121,7 +128,7 @@ class DegradedDatabaseTest {
         try (EmbeddedCluster cluster = cluster()) {
             leaveThirdMemberBehind(cluster);
             long damaged = awaitLeader(cluster, damagedMember);
-            assertEquals(30, read(cluster.restart(3)));
+            assertEquals(COMMANDS, read(cluster.restart(3)));
             assertNotEquals(damaged, cluster.server(3).leaderId());
             assertTrue(metric(cluster.server(damaged), "durable_failures") > 0);
         }
@@ -133,7 +140,7 @@ class DegradedDatabaseTest {
             leaveThirdMemberBehind(cluster);
             long failing = awaitLeader(cluster, failingMember);
 
-            assertEquals(30, read(cluster.restart(3)));
+            assertEquals(COMMANDS, read(cluster.restart(3)));
             assertNotEquals(failing, cluster.server(3).leaderId());
         }
     }
@@ -152,7 +159,7 @@ class DegradedDatabaseTest {
                 // The leader would go on offering the same checkpoint.
                 cluster.restart(awaitLeader(cluster, new AtomicLong()));
             }
-            assertEquals(30, read(receiver));
+            assertEquals(COMMANDS, read(receiver));
         }
     }
 
