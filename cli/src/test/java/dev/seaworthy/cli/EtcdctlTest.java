@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.seaworthy.cli.node.LocalCluster;
-import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -159,7 +159,7 @@ class EtcdctlTest {
     }
 
     private void members(LocalCluster cluster) throws Exception {
-        List<HostPort> free = LoopbackPorts.free(2);
+        List<HostPort> free = TestPorts.free(2);
         String peer = "http://" + free.get(0);
         String added = done("member", "add", "four", "--learner", "--peer-urls=" + peer);
         assertTrue(added.contains("Member                4 added to cluster"), added);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.etcd.AlarmMember;
 import dev.seaworthy.etcd.AlarmRequest;
 import dev.seaworthy.etcd.AlarmType;
@@ -52,7 +52,7 @@ class FullStoreTest {
 
     @BeforeEach
     void init() throws IOException {
-        address = LoopbackPorts.free(1);
+        address = TestPorts.free(1);
         Shell.run("init", "--dir", home.toString(), "--peers", "1=127.0.0.1:0", "--clients", "1=" + address.get(0))
                 .expect(0);
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.seaworthy.cli.node.LocalCluster;
-import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.File;
 import java.io.IOException;
@@ -115,7 +115,7 @@ class PatroniTest {
     }
 
     private Database start(String name, LocalCluster cluster, Path binaries) throws Exception {
-        List<HostPort> free = LoopbackPorts.free(2);
+        List<HostPort> free = TestPorts.free(2);
         HostPort rest = free.get(0);
         HostPort sql = free.get(1);
         Path folder = Files.createDirectory(home.resolve(name));

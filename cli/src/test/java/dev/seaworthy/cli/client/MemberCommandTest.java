@@ -12,9 +12,9 @@ import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.node.LocalCluster;
-import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.cli.node.NodeConfigFile;
 import dev.seaworthy.cli.node.RecoverCommand;
+import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.FileOwner;
@@ -71,7 +71,7 @@ class MemberCommandTest {
                     .err();
             assertTrue(taken.contains("remove it first with 'seaworthy member remove ID'"), taken);
 
-            List<HostPort> free = LoopbackPorts.free(2);
+            List<HostPort> free = TestPorts.free(2);
             HostPort peer = free.get(0);
             HostPort client = free.get(1);
             JsonNode added = run("member", "add", "--learner", "--json", "--peer", peer.toString())
@@ -198,7 +198,7 @@ class MemberCommandTest {
                 .err()
                 .contains("is damaged"));
 
-        List<HostPort> free = LoopbackPorts.free(4);
+        List<HostPort> free = TestPorts.free(4);
         Path restored = home.resolve("r");
         Shell.run(
                         "snapshot",

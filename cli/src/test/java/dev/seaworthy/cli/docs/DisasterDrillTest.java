@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the manual against processes that are killed. */
@@ -48,6 +50,18 @@ class DisasterDrillTest {
     Path home;
 
     private final Map<Integer, Process> running = new TreeMap<>();
+
+    /** A command only reports that no process answers. The logs say why. */
+    @RegisterExtension
+    final TestExecutionExceptionHandler addLogs = (context, failure) -> {
+        StringBuilder message = new StringBuilder(String.valueOf(failure.getMessage()));
+        for (Map.Entry<Integer, Process> it : running.entrySet()) {
+            List<String> lines = Files.readAllLines(log(it.getKey()));
+            message.append("\nnode " + it.getKey() + ", " + it.getValue() + ":\n")
+                    .append(String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size())));
+        }
+        throw new AssertionError(message.toString(), failure);
+    };
 
     private List<String> addresses;
     private String endpoints;
@@ -228,6 +242,10 @@ class DisasterDrillTest {
         return home.resolve("data-" + node);
     }
 
+    private Path log(int node) {
+        return home.resolve(node + ".log");
+    }
+
     private String peers(IntFunction<String> prefix) {
         return NODES.stream()
                 .map(node -> prefix.apply(node) + addresses.get(NODES.size() + node - 1))
@@ -257,8 +275,8 @@ class DisasterDrillTest {
         running.put(
                 node,
                 process.redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                                home.resolve(node + ".log").toFile()))
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(log(node).toFile()))
                         .start());
     }
 

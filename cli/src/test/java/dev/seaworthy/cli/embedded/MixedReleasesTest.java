@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.embedded.Bookings.Booking;
-import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.cli.typed.ServiceProcess;
 import dev.seaworthy.cli.typed.ServiceProcesses;
 import dev.seaworthy.cli.typed.ServiceProcesses.Code;
@@ -69,7 +69,7 @@ class MixedReleasesTest {
     @ValueSource(strings = {"0.3.0", "0.4.0"})
     void upgradeAndRollbackRaiseNoAlarm(String release) throws Exception {
         assumeTrue(RELEASES != null, "there are no built releases: run '.ci/run upgrade'");
-        addresses = LoopbackPorts.free(12);
+        addresses = TestPorts.free(12);
         for (int id = 1; id <= 3; id++) {
             start(id, release);
         }

@@ -55,7 +55,7 @@ class EtcdAlertsTest {
     @Test
     void alertsFireForAFullStoreAndALostMemberAndNotBefore() throws Exception {
         assumeTrue(DeployTest.isInstalled("promtool"), "promtool is not on the PATH: Debian's prometheus has it");
-        ports = LoopbackPorts.free(4);
+        ports = TestPorts.free(4);
         start(1);
         start(2);
         Map<String, Double> first = await(now -> now.getOrDefault(ROUND_TRIPS + "_count{To=\"2\"}", 0.0) > 0);

@@ -429,7 +429,7 @@ class EtcdFlagsTest {
 
     @Test
     void defaultsOfTheImageYieldToTheUserAndKeepTheHealthCheck() throws IOException {
-        HostPort health = LoopbackPorts.free(1).get(0);
+        HostPort health = TestPorts.free(1).get(0);
         Map<String, String> image = Map.of(
                 "SEAWORTHY_NODE_DEFAULT_HEALTH_PORT",
                 String.valueOf(health.port()),

@@ -87,7 +87,7 @@ class FirstStartTest {
     @Test
     @Tag("e2e")
     void threeNodesFormAClusterAndAWipedOneJoinsOnlyAsANewMember() throws Exception {
-        ports = LoopbackPorts.free(6);
+        ports = TestPorts.free(6);
         Process first = start(1);
         String waiting = awaitLine(first, "waiting for");
         assertTrue(waiting.contains(ports.get(1) + " (") && waiting.contains(ports.get(2) + " ("), waiting);
@@ -154,7 +154,7 @@ class FirstStartTest {
     @Test
     @Tag("e2e")
     void rootPasswordEnablesAuthenticationBeforeANewClusterServes() throws Exception {
-        ports = LoopbackPorts.free(6);
+        ports = TestPorts.free(6);
         environment = Map.of("ETCD_ROOT_PASSWORD", "secret");
         // The founders have their data, but are killed before they can have elected a leader.
         String slow = "--election-timeout=50000";
@@ -177,7 +177,7 @@ class FirstStartTest {
     @Test
     @Tag("e2e")
     void rootPasswordDoesNotLockOutTheClientsOfAnExistingCluster() throws Exception {
-        ports = LoopbackPorts.free(6);
+        ports = TestPorts.free(6);
         Process first = start(1);
         for (Process node : List.of(first, start(2), start(3))) {
             awaitLine(node, "serves clients");
@@ -194,7 +194,7 @@ class FirstStartTest {
     @ValueSource(booleans = {false, true})
     @Tag("e2e")
     void founderThatWasKilledDoesNotLockOutClientsLater(boolean wasEnabled) throws Exception {
-        ports = LoopbackPorts.free(6);
+        ports = TestPorts.free(6);
         Map<String, String> withPassword = Map.of("ETCD_ROOT_PASSWORD", "secret");
         environment = withPassword;
         String slow = "--election-timeout=50000";

@@ -129,7 +129,7 @@ class KubeadmTest {
     }
 
     private KvServer startAlone(String... more) throws IOException {
-        List<HostPort> ports = LoopbackPorts.free(2);
+        List<HostPort> ports = TestPorts.free(2);
         List<String> arguments = arguments(1, ports.subList(0, 1), ports.get(1));
         arguments.addAll(List.of(more));
         return start(arguments);
@@ -164,7 +164,7 @@ class KubeadmTest {
 
     @Test
     void threeMembersPublishTheirNamesAndAcceptOnlyClientsOfTheClientAuthority() throws Exception {
-        List<HostPort> ports = LoopbackPorts.free(6);
+        List<HostPort> ports = TestPorts.free(6);
         List<String> expected = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
             start(arguments(node, ports.subList(0, 3), ports.get(2 + node)));
@@ -251,7 +251,7 @@ class KubeadmTest {
 
     @Test
     void portInUseReleasesTheOtherClientPorts() throws Exception {
-        List<HostPort> ports = LoopbackPorts.free(2);
+        List<HostPort> ports = TestPorts.free(2);
         List<String> arguments = arguments(1, ports.subList(0, 1), ports.get(1));
         List<String> clashing = new ArrayList<>(arguments);
         clashing.add("--listen-client-urls=https://" + ports.get(1) + ",https://" + ports.get(0));

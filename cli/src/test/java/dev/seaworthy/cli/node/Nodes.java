@@ -33,7 +33,7 @@ public final class Nodes implements AutoCloseable {
 
     /** Returns this many addresses ({@code host:port}) without a listener. */
     public static List<String> freeAddresses(int count) throws IOException {
-        return LoopbackPorts.free(count).stream().map(HostPort::toString).toList();
+        return TestPorts.free(count).stream().map(HostPort::toString).toList();
     }
 
     /** Ends all as kill -9 does. */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
@@ -59,7 +59,7 @@ public final class ServiceProcesses implements AutoCloseable {
     public ServiceProcesses(Path home, ServiceProcess.Kind kind) throws IOException {
         this.home = home;
         this.kind = kind;
-        addresses = LoopbackPorts.free(2 * (ServiceProcess.FOUNDERS + 1));
+        addresses = TestPorts.free(2 * (ServiceProcess.FOUNDERS + 1));
     }
 
     public HostPort peerAddress(int id) {
