@@ -174,7 +174,7 @@ class StuckCallTest {
                     .toList()
                     .forEach(it -> assertRefused("read", "", it));
 
-            assertTrue(running.get() <= 64, running::toString);
+            assertTrue(running.get() <= Math.max(64, Runtime.getRuntime().availableProcessors()), running::toString);
             assertEquals("fine", groups.get(0).blocking().run(scripts.add(tx -> "fine")));
         }
     }

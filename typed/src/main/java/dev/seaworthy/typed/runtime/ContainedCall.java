@@ -56,7 +56,7 @@ final class ContainedCall {
         try {
             // A cancellation before the beginning has interrupted no thread.
             control.requireWanted();
-            permit = definition.stuckCalls.admit(method, control);
+            permit = definition.concurrency.admit(method, definition.stuckCalls, control);
             result = permit == null
                     ? fail(state, Failures.stuck(method, timerId))
                     : decodeAndRun(state, seed, precondition);

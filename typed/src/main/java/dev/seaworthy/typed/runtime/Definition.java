@@ -33,6 +33,7 @@ public final class Definition {
     final String schemaText;
     final Duration callTimeout;
     final StuckCalls stuckCalls = new StuckCalls();
+    final ConcurrencyLimit concurrency = new ConcurrencyLimit();
     private final List<Declaration> others;
     private final Map<Declaration, TableFormat<?, ?>> tables = new LinkedHashMap<>();
     private final Map<Declaration, ValueFormat<?>> topics = new LinkedHashMap<>();
