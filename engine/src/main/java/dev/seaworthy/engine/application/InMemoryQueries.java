@@ -64,7 +64,7 @@ final class InMemoryQueries implements ExternalState, QueryQueue.Source {
     }
 
     @Override
-    public boolean hasCommands() {
-        return !application.view().hasOutcomes() && evaluator().hasCommands();
+    public boolean hasOutcomes() {
+        return application.view().hasOutcomes();
     }
 }

@@ -14,8 +14,8 @@ record DatabaseQueries(ExtensionHost host, DatabaseHandle database, BatchApplier
     }
 
     @Override
-    public boolean hasCommands() {
-        return !batches.view().hasOutcomes() && evaluator().hasCommands();
+    public boolean hasOutcomes() {
+        return batches.view().hasOutcomes();
     }
 
     @Override

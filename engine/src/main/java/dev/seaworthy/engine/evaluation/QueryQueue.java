@@ -20,8 +20,13 @@ public final class QueryQueue {
         /** Null if it has none. */
         Evaluator evaluator();
 
+        /** Whether the cluster has switched to outcomes. */
+        boolean hasOutcomes();
+
         /** Whether every replica still runs every command. Queries then have no timeout, as in release 0.5.0. */
-        boolean hasCommands();
+        default boolean hasCommands() {
+            return !hasOutcomes() && evaluator().hasCommands();
+        }
 
         /** Answers a query if there is no evaluator. Called by a worker. */
         default byte[] answer(byte[] query) throws Exception {

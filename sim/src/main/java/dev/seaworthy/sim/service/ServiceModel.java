@@ -220,9 +220,7 @@ public final class ServiceModel {
     public String excuseOfCall(int node, long arrivedNanos) {
         long calmNanos = arrivedNanos - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
         // A leader learns that a follower has space again only with the next periodic message.
-        long fullNanos = Math.max(
-                world.faults().lastActiveNanos(FaultKind.FULL_DISK),
-                world.faults().lastActiveNanos(FaultKind.LOW_SPACE));
+        long fullNanos = world.faults().diskFullNanos();
         boolean hadFullDisk = fullNanos >= 0 && fullNanos > arrivedNanos - TimeBound.CALL.nanos(world.scenario());
         return servingSinceNanos(node) <= arrivedNanos && calmNanos >= aftermathNanos() && !hadFullDisk
                 ? null

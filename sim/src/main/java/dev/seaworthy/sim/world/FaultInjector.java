@@ -391,6 +391,11 @@ public final class FaultInjector {
         return isActive(kind) ? world.now() : endedNanos.getOrDefault(kind, -1L);
     }
 
+    /** When a disk was last short of space; negative if none ever was. */
+    public long diskFullNanos() {
+        return Math.max(lastActiveNanos(FaultKind.FULL_DISK), lastActiveNanos(FaultKind.LOW_SPACE));
+    }
+
     /** Whether a fault of such a kind is active at a machine. */
     public boolean suffers(int id, Predicate<FaultKind> kinds) {
         for (Active it : active.values()) {

@@ -31,12 +31,7 @@ public final class OsErrorAdvice {
 
     /** Whether a failure was caused by a lack of space, or by a limit of the system. It says nothing about the data. */
     public static boolean isLackOfResources(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause.getMessage() != null && REMEDIES.keySet().stream().anyMatch(cause.getMessage()::contains)) {
-                return true;
-            }
-        }
-        return false;
+        return REMEDIES.keySet().stream().anyMatch(reason -> hasReason(failure, reason));
     }
 
     /** Whether a message says that there was no free file descriptor, which passes when others are closed. */
@@ -46,8 +41,12 @@ public final class OsErrorAdvice {
 
     /** Whether a failure was caused by a lack of file descriptors. */
     public static boolean isShortage(Throwable failure) {
+        return hasReason(failure, NO_DESCRIPTOR);
+    }
+
+    private static boolean hasReason(Throwable failure, String reason) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (isShortage(cause.getMessage())) {
+            if (cause.getMessage() != null && cause.getMessage().contains(reason)) {
                 return true;
             }
         }

@@ -130,7 +130,7 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
                 call.metLimit || cluster.logFullNanos() >= call.arrivedNanos || call.hasTimedOut();
             // WriteOracle has a stricter rule for members that must serve.
             case NO_SPACE ->
-                cluster.diskFullNanos() >= 0
+                cluster.faults().diskFullNanos() >= 0
                         || log.since(0).stream()
                                 .anyMatch(it -> it.store().footprint()
                                         > cluster.spec().limits().storeBytesMax());

@@ -6,7 +6,6 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
-import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.service.ServiceModel;
@@ -73,11 +72,6 @@ public interface ClusterFacts extends ViolationSink {
 
     /** Whether a running node shuts down or has halted. */
     boolean isStopping(int node);
-
-    /** When a disk was last short of space; negative if none ever was. */
-    default long diskFullNanos() {
-        return Math.max(faults().lastActiveNanos(FaultKind.FULL_DISK), faults().lastActiveNanos(FaultKind.LOW_SPACE));
-    }
 
     /** When a fault last failed a checkpoint; negative if none ever has. */
     long checkpointFailedNanos();

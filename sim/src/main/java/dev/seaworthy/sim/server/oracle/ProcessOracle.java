@@ -142,7 +142,7 @@ public final class ProcessOracle {
                 abandonedQueryUntilNanos = cluster.now() + waitMaxNanos;
             }
         }
-        call.metFullDisk = cluster.diskFullNanos() >= call.arrivedNanos;
+        call.metFullDisk = cluster.faults().diskFullNanos() >= call.arrivedNanos;
         call.metBlockedRelay = call.arrivedNanos <= relayBlockedUntilNanos && !call.onlyReads();
         oracles.shareLimits(call);
         open.remove(call);
