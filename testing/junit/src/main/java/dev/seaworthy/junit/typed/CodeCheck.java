@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,12 +28,16 @@ import java.util.stream.Stream;
  *
  * <p>It starts at the commands, callbacks and initializers of the rules, and at what the codecs call for their data. It
  * follows calls within the {@link OwnCode}, and reads of static fields to their initializers. An {@link Hazard#INPUT}
- * that a command certainly reaches is an error, and any other finding is a warning. For a single use.
+ * is an error if a command certainly reaches it, or if its value flows into a number or enum in such a field. Any other
+ * finding is a warning. For a single use.
  */
 final class CodeCheck {
 
     /** Collections and codecs call these. */
     private static final Set<String> IMPLICIT_METHODS = Set.of("equals", "hashCode", "getMessage");
+
+    /** The descriptor of the constructor of an enum whose constants take only numbers. */
+    private static final Pattern TAKES_NUMBERS = Pattern.compile("\\(Ljava/lang/String;I[BSIJFD]*\\)V");
 
     record Warning(Hazard hazard, String message) {}
 
@@ -49,6 +54,7 @@ final class CodeCheck {
     /** Whether each was reached by a certain route. */
     private final Map<CompiledMethod, Boolean> visited = new LinkedHashMap<>();
 
+    private final Set<CompiledMethod> traced = new HashSet<>();
     private final Set<Class<?>> instantiated = new LinkedHashSet<>();
     private final Map<Call, Route> virtualCalls = new LinkedHashMap<>();
     private final Map<String, Warning> warnings = new LinkedHashMap<>();
@@ -198,11 +204,39 @@ final class CodeCheck {
         boolean isValue = type.isEnum() || type.isPrimitive() && type != boolean.class;
         for (CompiledMethod part : initializersOf(field.getDeclaringClass()).toList()) {
             if (field.getName().equals(part.assignedField())) {
-                visit(part, route.certainIf(isValue));
+                trace(part, route.certainIf(isValue));
+                visit(part, route.certainIf(false));
             } else if (part.assignedField() == null || (!type.isPrimitive() && part.reads(field))) {
                 visit(part, route.certainIf(false));
             }
         }
+    }
+
+    /** Goes backwards through the calls that compute a value, for as long as it certainly depends on them. */
+    private void trace(CompiledMethod method, Route route) {
+        if (!route.isCertain() || !traced.add(method)) {
+            return;
+        }
+        for (int i = method.sources().size() - 1; i >= 0; i--) {
+            Call call = method.sources().get(i);
+            Hazard.of(call, method).ifPresent(it -> report(it, method, call, route));
+            Class<?> own = code.classOf(call).orElse(null);
+            if (call.kind() == Call.Kind.READ) {
+                code.fieldOf(call).ifPresent(it -> visitField(it, route));
+            } else if (call.kind() != Call.Kind.WRITE && own != null) {
+                code.resolve(call, own).ifPresent(it -> trace(it, route));
+                if (mayDropInputs(call, own)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The user's code may only log an argument, or keep it in a field that no command reads. */
+    private static boolean mayDropInputs(Call call, Class<?> own) {
+        return call.name().equals("<init>") && Enum.class.isAssignableFrom(own)
+                ? !TAKES_NUMBERS.matcher(call.descriptor()).matches()
+                : call.kind() == Call.Kind.VIRTUAL || !call.descriptor().startsWith("()");
     }
 
     private Stream<CompiledMethod> initializersOf(Class<?> type) {

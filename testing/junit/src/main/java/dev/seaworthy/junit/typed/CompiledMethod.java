@@ -19,9 +19,16 @@ import java.util.spi.ToolProvider;
  *
  * @param name {@code <init>} for a constructor, and {@code <clinit>} for a static initializer
  * @param descriptor the JVM's notation of the parameter and return types
+ * @param sources the calls that compute its result or its assigned field, in their order; see {@link ValueFlow}
  */
 record CompiledMethod(
-        Class<?> owner, String name, String descriptor, boolean isPrivate, boolean testsForNull, List<Call> calls) {
+        Class<?> owner,
+        String name,
+        String descriptor,
+        boolean isPrivate,
+        boolean testsForNull,
+        List<Call> calls,
+        List<Call> sources) {
     private static final Pattern SECTION = Pattern.compile("\\n(?= {0,2}\\S)");
     private static final Pattern HEADER =
             Pattern.compile("  (?:static \\{\\}|(?:.* )?(\\S+)\\().*\\R +descriptor: (\\S+)");
@@ -83,14 +90,17 @@ record CompiledMethod(
                         ? "<init>"
                         : Objects.requireNonNullElse(header.group(1), "<clinit>");
                 boolean isPrivate = section.startsWith("  private ");
+                StringBuilder upToPart = new StringBuilder();
                 for (String part : name.equals("<clinit>") ? splitAfterWrites(section) : List.of(section)) {
+                    upToPart.append(part);
                     methods.add(new CompiledMethod(
                             type,
                             name,
                             header.group(2),
                             isPrivate,
                             NULL_TEST.matcher(part).find(),
-                            calls(type, part, bootstraps)));
+                            calls(type, withBootstraps(part, bootstraps)),
+                            calls(type, ValueFlow.sourcesOf(upToPart.toString()))));
                 }
             }
         }
@@ -101,9 +111,13 @@ record CompiledMethod(
         return List.of(WRITE.matcher(code).replaceAll("$0\0").split("\0", -1));
     }
 
-    private static List<Call> calls(Class<?> type, String instructions, Map<String, String> bootstraps) {
+    private static String withBootstraps(String instructions, Map<String, String> bootstraps) {
         StringBuilder code = new StringBuilder(instructions);
         DYNAMIC.matcher(instructions).results().forEach(it -> code.append('\n').append(bootstraps.get(it.group(1))));
+        return code.toString();
+    }
+
+    private static List<Call> calls(Class<?> type, String code) {
         return CALL.matcher(code)
                 .results()
                 .map(it -> new Call(
