@@ -329,6 +329,25 @@ class ServiceMistakesTest {
     }
 
     @Test
+    void bugInATimerWithAWideClauseFailsAStrictSimulation() {
+        Simulation strict =
+                expiringWith(IllegalStateException::new).strict().inOneGroup().withoutScratchChecks();
+        String message =
+                assertThrows(AssertionError.class, strict.seeds(1, 3)::run).getMessage();
+        assertTrue(message.contains("expire threw java.lang.IllegalStateException"), message);
+    }
+
+    @Test
+    void bugInATimerWithAWideClauseIsAlsoFoundAmongCommands() {
+        ServiceSimulation<Holds> simulation =
+                expiringWith(IllegalStateException::new).replicatingCommands();
+        assertWarns(simulation, "expire threw java.lang.IllegalStateException");
+        assertThrows(
+                AssertionError.class,
+                simulation.strict().inOneGroup().withoutScratchChecks().seeds(1, 3)::run);
+    }
+
+    @Test
     void businessErrorOfATimerIsAWarning() {
         assertWarns(expiringWith(() -> new RejectedException("gone")), "expire has thrown a business error");
     }

@@ -77,9 +77,15 @@ final class CallChecker implements CallObserver {
         } else if (failure.thrown() != null && !isAnswered) {
             throw bug(call, failure.thrown());
         } else if (failure.timerId() != null && failure.cause() == CallFailure.Cause.EXCEPTION) {
-            warnings.accept("a timer's call of " + failure.method() + " threw " + Stacks.describe(failure.thrown())
-                    + ", which only its wide throws clause allows, so the timer is logged and parked");
+            warnOfWideClause(failure.method(), failure.thrown());
         }
+    }
+
+    /** Tests of release 0.5.0 have passed with such a timer, so only a strict one fails. */
+    private void warnOfWideClause(String method, Throwable thrown) {
+        warnings.accept("a timer's call of " + method + " threw " + Stacks.describe(thrown)
+                + ", which only its wide throws clause allows, so the timer is logged and "
+                + (checks.hasOutcomes() ? "parked" : "dropped"));
     }
 
     /**
@@ -106,6 +112,10 @@ final class CallChecker implements CallObserver {
             return;
         } else if (actual.failure() == null) {
             onSuccess.accept(method.name());
+        } else if (!checks.hasOutcomes()
+                && method.kind() == ServiceMethod.Kind.TIMER
+                && method.isUnforeseen(result.thrown())) {
+            warnOfWideClause(method.name(), result.thrown());
         }
         if (specification != null) {
             compare(execution, result, actual);
