@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A JVM with the class path and the options of this one, which runs a {@link Sample}. */
+/** A JVM with the class path and the options of this one, which runs a {@link Sample} or another task. */
 @OutsideTheWorld
 public final class SampleProcess {
     private static final String MARKER = "the other JVM reports ";
@@ -49,6 +49,11 @@ public final class SampleProcess {
     /** @param pairOrders the {@link #pairOrders} of the JVM that had these effects */
     record Report(List<List<String>> effects, List<String> pairOrders) implements Serializable {}
 
+    /** Work for the other JVM, which ends after it, whatever its other threads do. */
+    public interface Task<T extends Serializable> extends Serializable {
+        T run(ClassLoader loader) throws Exception;
+    }
+
     private SampleProcess() {}
 
     /**
@@ -65,7 +70,7 @@ public final class SampleProcess {
         return orders;
     }
 
-    /** Takes the folder of the files, and how many identity hashes to skip. */
+    /** Takes the folder of the files. */
     public static void main(String[] arguments) throws Exception {
         // The state machine may have started threads.
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
@@ -74,14 +79,9 @@ public final class SampleProcess {
             System.exit(1);
         });
         Path folder = Path.of(arguments[0]);
-        // Two JVMs would otherwise give out the same ones.
-        for (int left = Integer.parseInt(arguments[1]); left > 0; left--) {
-            int unused = System.identityHashCode(new Object());
-        }
         System.getProperties().putAll((Properties) read(folder.resolve("properties")));
-        Sample sample = (Sample) read(folder.resolve("sample"));
-        List<List<String>> effects = sample.run(SampleProcess.class.getClassLoader(), () -> {});
-        write(folder.resolve("report"), new Report(effects, pairOrders()));
+        Task<?> task = (Task<?>) read(folder.resolve("task"));
+        write(folder.resolve("report"), task.run(SampleProcess.class.getClassLoader()));
         System.exit(0);
     }
 
@@ -91,9 +91,33 @@ public final class SampleProcess {
      */
     static Report run(Sample sample, int number, Locale locale, String zone, ClassLoader loader, Runnable progress)
             throws Exception {
+        Task<Report> task = otherLoader -> {
+            // Two JVMs would otherwise give out the same identity hashes.
+            for (int left = number; left > 0; left--) {
+                int unused = System.identityHashCode(new Object());
+            }
+            return new Report(sample.run(otherLoader, () -> {}), pairOrders());
+        };
+        List<String> settings = List.of(
+                "-Duser.language=" + locale.getLanguage(),
+                "-Duser.country=" + locale.getCountry(),
+                "-Duser.timezone=" + zone);
+        return call(task, settings, SECONDS_MAX, loader, progress);
+    }
+
+    /**
+     * Returns the result of a task, after its JVM has ended.
+     *
+     * @param settings further options of the JVM
+     * @param loader that of the user's code
+     */
+    @SuppressWarnings("unchecked") // the task has written it
+    public static <T extends Serializable> T call(
+            Task<T> task, List<String> settings, int secondsMax, ClassLoader loader, Runnable progress)
+            throws Exception {
         Path folder = Workspace.createRoot();
         try {
-            write(folder.resolve("sample"), sample);
+            write(folder.resolve("task"), task);
             Properties properties = new Properties();
             System.getProperties().stringPropertyNames().stream()
                     .filter(IS_OF_APPLICATION)
@@ -111,29 +135,27 @@ public final class SampleProcess {
             ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                     .filter(IS_INHERITED)
                     .forEach(command::add);
-            command.addAll(List.of(
-                    "-Duser.language=" + locale.getLanguage(),
-                    "-Duser.country=" + locale.getCountry(),
-                    "-Duser.timezone=" + zone));
-            command.addAll(List.of(SampleProcess.class.getName(), folder.toString(), Integer.toString(number)));
+            command.addAll(settings);
+            command.addAll(List.of(SampleProcess.class.getName(), folder.toString()));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(folder.resolve("log").toFile());
             // Their options are among those of this JVM, and may open the port of a debugger.
             builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
-            await(builder.start(), folder.resolve("log"), progress);
-            return (Report) read(folder.resolve("report"));
+            await(builder.start(), folder.resolve("log"), secondsMax, progress);
+            return (T) read(folder.resolve("report"));
         } finally {
             Directories.delete(folder);
         }
     }
 
-    private static void await(Process process, Path log, Runnable progress) throws IOException, InterruptedException {
+    private static void await(Process process, Path log, int secondsMax, Runnable progress)
+            throws IOException, InterruptedException {
         try {
             for (int tenths = 0; !process.waitFor(100, TimeUnit.MILLISECONDS); tenths++) {
                 progress.run();
-                if (tenths == 10 * SECONDS_MAX) {
-                    throw new IOException("it took more than " + SECONDS_MAX + " s");
+                if (tenths == 10 * secondsMax) {
+                    throw new IOException("it took more than " + secondsMax + " s");
                 }
             }
         } finally {

@@ -24,9 +24,10 @@ public interface InspectingWorkload extends Workload {
     /**
      * Examines the sample of the checks on scratch instances.
      *
+     * @param origin the class and the argument of a {@code MachineSource} for the state machine; empty if there is none
      * @param progress must be called between steps
      */
-    List<String> warningsFrom(List<Sampled> sample, Runnable progress) throws Exception;
+    List<String> warningsFrom(List<Sampled> sample, List<String> origin, Runnable progress) throws Exception;
 
     /** Whether these warnings are thrown as an {@link AssertionError} instead. */
     boolean isStrict();

@@ -76,7 +76,7 @@ final class ScratchChecks {
             truncateCommands();
             if (subject.workload() instanceof InspectingWorkload inspecting) {
                 orWarn(
-                                progress -> inspecting.warningsFrom(sample, progress),
+                                progress -> inspecting.warningsFrom(sample, origin, progress),
                                 failure -> "the workload's own checks did not finish: " + Stacks.describe(failure),
                                 warning -> findings.accept(List.of(warning)))
                         .ifPresent(findings);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.junit.SimulationTest;
+import dev.seaworthy.junit.Trial;
 import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
@@ -18,6 +20,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +32,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ExtremeArgumentsTest {
     private static final String LINE = " at ExtremeArgumentsTest.java:\\d+.*";
+    private static final String NOT_CREATED = "extreme arguments were not tried, because another JVM cannot create .*";
+    private static final AtomicLong EXTREME_STEPS = new AtomicLong();
+    private static final AtomicLong FIXTURE = new AtomicLong();
+    private static final Table<String, Long> SHARES = Table.of("shares", String.class, Long.class);
 
     record Seat(int row, Optional<String> name) {
         Seat {
@@ -111,15 +120,6 @@ class ExtremeArgumentsTest {
         };
     }
 
-    private static ServiceSimulation<Hall> pricing(LongConsumer work) {
-        return simulation(tx -> new Correct(tx) {
-            @Override
-            public void book(List<Seat> seats, long price) {
-                work.accept(price);
-            }
-        });
-    }
-
     @Test
     void businessErrorsLimitsAndRefusingConstructorsPassAStrictSimulation() {
         assertEquals(List.of(), warnings(simulation(Correct::new).strict()));
@@ -155,6 +155,16 @@ class ExtremeArgumentsTest {
         assertTrue(strict.inOneGroup().seeds(1, 1).withoutScratchChecks().run().isClean());
     }
 
+    private static Hall trustingSeats(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public void book(List<Seat> seats, long price) {
+                tx.nextId(
+                        seats.get(0).name().orElseThrow() + price / seats.get(0).row());
+            }
+        };
+    }
+
     @Test
     void collectionsAndTheComponentsOfTheirRecordsAreVaried() {
         assertLinesMatch(
@@ -162,13 +172,21 @@ class ExtremeArgumentsTest {
                         ".*book\\(\\[], 5\\) threw .*IndexOutOfBoundsException.*",
                         ".*row, book\\(\\[Seat\\[row=0, name=\"ann\"]], 5\\) threw .*ArithmeticException.*",
                         ".*name, book\\(\\[Seat\\[row=1, name=empty]], 5\\) threw .*NoSuchElementException.*"),
-                warnings(simulation(tx -> new Correct(tx) {
-                    @Override
-                    public void book(List<Seat> seats, long price) {
-                        tx.nextId(seats.get(0).name().orElseThrow()
-                                + price / seats.get(0).row());
-                    }
-                })));
+                warnings(simulation(ExtremeArgumentsTest::trustingSeats)));
+    }
+
+    private static Hall dividing(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public void settle(long price) {
+                tx.nextId("class " + 100 / price);
+            }
+
+            @Override
+            public long share(String name, int parts) {
+                return tx.contains(HOLDS, name) ? 100 / parts : 0;
+            }
+        };
     }
 
     @Test
@@ -177,41 +195,135 @@ class ExtremeArgumentsTest {
                 List.of(
                         ".*book\\(.*, 0\\) was accepted, and then the timer settle\\(0\\) threw .*by zero" + LINE,
                         ".*share\\(\"ann\", 0\\) threw .*by zero" + LINE),
-                warnings(simulation(tx -> new Correct(tx) {
-                    @Override
-                    public void settle(long price) {
-                        tx.nextId("class " + 100 / price);
-                    }
+                warnings(simulation(ExtremeArgumentsTest::dividing)));
+    }
 
-                    @Override
-                    public long share(String name, int parts) {
-                        return tx.contains(HOLDS, name) ? 100 / parts : 0;
-                    }
-                })));
+    private static Hall allocating(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public void book(List<Seat> seats, long price) {
+                if (price > 1_000_000) {
+                    throw new IllegalStateException("beyond the budget");
+                }
+                List<byte[]> coins = new ArrayList<>();
+                while (coins.size() < price) {
+                    coins.add(new byte[100]);
+                }
+            }
+        };
     }
 
     @Test
     void allocationThatGrowsWithAnArgumentEndsLongBeforeTheHeapIsFull() {
-        long[] largest = {0};
-        List<String> warnings = warnings(pricing(price -> {
-            largest[0] = Math.max(largest[0], price);
-            List<byte[]> coins = new ArrayList<>();
-            while (coins.size() < price) {
-                coins.add(new byte[100]);
+        assertLinesMatch(
+                List.of("book\\(.*, 5\\) needs more than .* argument 2 approaches 922\\d+:.*"),
+                warnings(simulation(ExtremeArgumentsTest::allocating)));
+    }
+
+    private static Hall allocatingWithinBudget(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public void book(List<Seat> seats, long price) {
+                List<byte[]> coins = new ArrayList<>();
+                while (coins.size() < Math.min(price, 100_000)) {
+                    coins.add(new byte[100]);
+                }
             }
-        }));
-        assertLinesMatch(List.of("book\\(.*, 5\\) needs more than .* argument 2 approaches 922\\d+:.*"), warnings);
-        assertEquals(1_000_000, largest[0]);
+        };
     }
 
     @Test
-    void endlessLoopIsAWarning() {
-        assertLinesMatch(List.of("book\\(.*, 5\\) needs more than .* argument 2 is 0:.*"), warnings(pricing(price -> {
-            // Newer JDKs cannot stop a thread, and this one must not outlive the test.
-            while (price == 0 && !Thread.currentThread().isInterrupted()) {
-                Thread.onSpinWait();
+    void allocationWithinTheBudgetIsNoWarning() {
+        assertEquals(List.of(), warnings(simulation(ExtremeArgumentsTest::allocatingWithinBudget)));
+    }
+
+    private static Hall endless(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public void book(List<Seat> seats, long price) {
+                while (price == 0) {
+                    EXTREME_STEPS.incrementAndGet();
+                }
             }
-        })));
+
+            @Override
+            public long share(String name, int parts) {
+                List<long[]> shares = new ArrayList<>();
+                while (parts == 0) {
+                    EXTREME_STEPS.incrementAndGet();
+                    shares.add(new long[100]);
+                }
+                return shares.size() + 100 / (parts + 1);
+            }
+        };
+    }
+
+    @Test
+    void endlessLoopsAreWarningsAndLeaveNothingInThisJvm() {
+        assertLinesMatch(
+                List.of(
+                        "book\\(.*, 5\\) needs more than .* argument 2 is 0:.*",
+                        "share\\(.*, 2\\) needs more than .* argument 2 is 0:.*"),
+                warnings(simulation(ExtremeArgumentsTest::endless)));
+        assertEquals(0, EXTREME_STEPS.get());
+        assertEquals(0, ProcessHandle.current().children().count());
+    }
+
+    private static ServiceSimulation<Hall> pricing(LongConsumer work) {
+        return simulation(tx -> new Correct(tx) {
+            @Override
+            public void book(List<Seat> seats, long price) {
+                work.accept(price);
+            }
+        });
+    }
+
+    @SimulationTest(seeds = 1)
+    void rulesThatCaptureTheStateOfATestAreCreatedByItsMethod(Trial trial) {
+        Set<Long> prices = ConcurrentHashMap.newKeySet();
+        List<String> warnings = new ArrayList<>();
+        trial.run(pricing(price -> prices.add(100 / price)).inOneGroup().onWarning(warnings::add));
+        assertLinesMatch(List.of(".*book\\(.*, 0\\) threw .*by zero" + LINE), warnings);
+        assertEquals(Set.of(20L), prices);
+    }
+
+    @Test
+    void rulesThatNoOtherJvmCanCreateGetOnlyTheArgumentsOfTheScripts() {
+        Set<Long> prices = ConcurrentHashMap.newKeySet();
+        assertLinesMatch(List.of(NOT_CREATED), warnings(pricing(prices::add)));
+        assertEquals(Set.of(5L), prices);
+    }
+
+    private static Hall withFixture(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public long share(String name, int parts) {
+                return 100 / FIXTURE.get();
+            }
+        };
+    }
+
+    @Test
+    void rulesThatLackAFixtureInTheOtherJvmAreNotBlamed() {
+        FIXTURE.set(1);
+        assertLinesMatch(List.of(NOT_CREATED), warnings(simulation(ExtremeArgumentsTest::withFixture)));
+    }
+
+    private static Hall withOtherTable(Transaction tx) {
+        return new Correct(tx) {
+            @Override
+            public long share(String name, int parts) {
+                return parts == 0 ? tx.get(SHARES, name).orElse(0L) : 0;
+            }
+        };
+    }
+
+    @Test
+    void rulesThatLackATableInTheOtherJvmAreNotBlamed() {
+        Service<Hall> service = Service.of(Hall.class, ExtremeArgumentsTest::withOtherTable, SHARES);
+        assertLinesMatch(
+                List.of(NOT_CREATED),
+                warnings(ServiceSimulation.of(service).calls((hall, turn) -> hall.share("ann", 2))));
     }
 
     @Test

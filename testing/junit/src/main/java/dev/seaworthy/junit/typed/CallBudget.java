@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a user's code on a thread of its own, and ends it when a call has used too much. It counts the thread's own time
- * and allocations, so other work on the machine does not matter. For a single use.
+ * Runs a user's code on a thread of its own, and abandons it when a call has used too much. Java cannot stop a thread,
+ * so the JVM must end after that. It counts the thread's own time and allocations, so other work on the machine does
+ * not matter. For a single use.
  */
 final class CallBudget {
     static final String LIMITS = "1 s or 64 MiB";
@@ -21,8 +22,6 @@ final class CallBudget {
 
     /** A call that sleeps uses no processor time. */
     private static final long POLLS_MAX = TimeUnit.SECONDS.toNanos(5) / POLL_NANOS;
-
-    private static final long END_MILLIS_MAX = 3_000;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -74,13 +73,6 @@ final class CallBudget {
                 }
             }
         }
-        stopCall(thread);
-        // If the call cannot be stopped and fills the heap, the error should reach its thread and not a later test.
-        for (long heapBytes = 0;
-                thread.isAlive() && heapBytes < Runtime.getRuntime().totalMemory(); ) {
-            heapBytes = Runtime.getRuntime().totalMemory();
-            thread.join(END_MILLIS_MAX);
-        }
         return false;
     }
 
@@ -118,16 +110,5 @@ final class CallBudget {
                     now.nanos - start.nanos > NANOS_MAX || now.bytes - start.bytes > BYTES_MAX || ++polls > POLLS_MAX;
         }
         return isExceeded;
-    }
-
-    private synchronized void stopCall(Thread thread) {
-        if (start != null) {
-            thread.interrupt();
-            try {
-                Thread.class.getMethod("stop").invoke(thread);
-            } catch (ReflectiveOperationException sinceJava20) {
-                // The thread is abandoned. It works on a copy of the state, and does not keep the JVM alive.
-            }
-        }
     }
 }

@@ -77,6 +77,14 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
         reset(definition);
     }
 
+    static CheckedMachine unchecked(Definition definition) {
+        return new CheckedMachine(definition, null, false, false);
+    }
+
+    Definition definition() {
+        return machine.definition();
+    }
+
     private void reset(Definition definition) {
         checker = checkers == null ? null : checkers.get();
         machine = new MemoryMachine(definition, checker == null ? CallObserver.NONE : checker);

@@ -2,6 +2,7 @@ package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.sim.application.ViolationException;
 import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.sim.scratch.SampleProcess;
 import dev.seaworthy.sim.scratch.ScratchMachine;
 import dev.seaworthy.sim.scratch.ScratchMachine.Input;
 import dev.seaworthy.sim.testing.Call;
@@ -9,6 +10,8 @@ import dev.seaworthy.sim.testing.InspectingWorkload.Sampled;
 import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.Request;
+import dev.seaworthy.typed.runtime.ServiceMethod;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,11 +25,20 @@ import java.util.concurrent.Callable;
 /**
  * Repeats calls of the scripts with {@link Extremes}, each on a copy of the state that the original call had, and
  * reports undeclared exceptions and excessive work. Invariants and the specification do not apply, because their
- * authors have expected only the arguments of their scripts. For a single use.
+ * authors have expected only the arguments of their scripts.
+ *
+ * <p>The calls run in another JVM, so that they can neither change the objects of a test nor keep its processors or its
+ * heap. That JVM ends at the first call that exceeds the {@link CallBudget}. An instance is for a single use there.
  */
 final class ExtremeArguments {
-    /** Each may cost seconds, and leave a thread behind. */
+    /** Each may cost seconds, and needs a new JVM. */
     private static final int OVERRUNS_MAX = 3;
+
+    private static final int JVM_SECONDS_MAX = 600;
+
+    private static final String NOT_TRIED = "extreme arguments were not tried, because another JVM cannot create the"
+            + " same rules. Use @SimulationTest in a class without lifecycle methods, extensions or annotated fields,"
+            + " or rules whose only constructor takes the transaction";
 
     /** A larger state takes too long to copy, so it is used only for a method's first call. */
     private static final int STATE_BYTES_MAX = 100_000;
@@ -35,39 +47,76 @@ final class ExtremeArguments {
     private static final Input TIMERS = new Input(ScratchMachine.Kind.TIMERS, new byte[0], 1, "the next timers");
 
     private final Definition definition;
-    private final Runnable progress;
     private final Map<String, String> warnings = Collections.synchronizedMap(new LinkedHashMap<>());
-    private final Set<String> overruns = new HashSet<>();
+    private final Set<String> skipped;
+
+    /** The method and the place whose value has exceeded the budget; null until one has. */
+    private String overrun;
+
+    /** What one JVM has found. */
+    private record Report(Map<String, String> warnings, String overrun) implements Serializable {}
 
     private record Original(Invocation call, ScratchMachine.Kind kind, ScratchMachine.Checkpoint state) {}
 
     private record Variant(Invocation call, Input input) {}
 
-    ExtremeArguments(Definition definition, Runnable progress) {
+    private ExtremeArguments(Definition definition, Set<String> skipped) {
         this.definition = definition;
-        this.progress = progress;
+        this.skipped = skipped;
     }
 
     /** Returns one warning for each method and kind of failure. */
-    List<String> tryOn(List<Sampled> sample) throws Exception {
-        Set<Integer> chosen = choose(sample);
+    static List<String> tryOn(Definition definition, List<Sampled> calls, List<String> origin, Runnable progress)
+            throws Exception {
+        ServiceSample sample = ServiceSample.of(
+                definition, origin, calls.stream().map(Sampled::input).toList(), progress);
+        Set<Integer> chosen = choose(calls);
+        Set<String> overruns = new HashSet<>();
+        SampleProcess.Task<Report> task = loader -> {
+            Definition same = sample.define(loader).orElse(null);
+            return same == null
+                    ? new Report(Map.of("", NOT_TRIED), null)
+                    : new ExtremeArguments(same, overruns).varyAll(sample.inputs(), chosen);
+        };
+        Map<String, String> warnings = new LinkedHashMap<>();
+        Report report;
+        do {
+            report = SampleProcess.call(
+                    task, List.of(), JVM_SECONDS_MAX, definition.rulesClass().getClassLoader(), progress);
+            report.warnings().forEach(warnings::putIfAbsent);
+        } while (report.overrun() != null && overruns.add(report.overrun()) && overruns.size() < OVERRUNS_MAX);
+        return List.copyOf(warnings.values());
+    }
+
+    private Report varyAll(List<Input> inputs, Set<Integer> chosen) throws Exception {
         Set<String> tried = new HashSet<>();
-        return ScratchMachine.with(directory -> newMachine(), machine -> {
-            for (int i = 0; i < sample.size(); i++) {
-                Input input = sample.get(i).input();
+        return ScratchMachine.with(directory -> CheckedMachine.unchecked(definition), machine -> {
+            for (int i = 0; i < inputs.size() && overrun == null; i++) {
+                Input input = inputs.get(i);
                 if (chosen.contains(i)) {
-                    Invocation call =
-                            ScriptedWorkload.invocationOf(sample.get(i).call());
+                    Invocation call = invocationOf(input);
                     ScratchMachine.Checkpoint state = machine.checkpoint();
                     if (tried.add(call.method().name()) || state.bytes() <= STATE_BYTES_MAX) {
                         vary(new Original(call, input.kind(), state));
                     }
                 }
-                progress.run();
-                machine.call(input);
+                if (overrun == null) {
+                    machine.call(input);
+                }
             }
-            return List.copyOf(warnings.values());
+            return new Report(warnings, overrun);
         });
+    }
+
+    private Invocation invocationOf(Input input) {
+        ServiceMethod.Kind kind =
+                input.kind() == ScratchMachine.Kind.QUERY ? ServiceMethod.Kind.QUERY : ServiceMethod.Kind.COMMAND;
+        return Request.decode(
+                        definition.contract(),
+                        kind,
+                        input.bytes(),
+                        definition.contract().version())
+                .invocation();
     }
 
     /** The first, middle and last call of each method. Calls that have succeeded reach more code. */
@@ -93,12 +142,12 @@ final class ExtremeArguments {
         String method = original.call().method().name();
         for (Extremes extremes :
                 Extremes.ofArguments(original.call().arguments()).toList()) {
-            if (overruns.size() == OVERRUNS_MAX || overruns.contains(method + " " + extremes.place())) {
+            if (overrun != null || skipped.contains(method + " " + extremes.place())) {
                 continue;
             }
             CallBudget budget = new CallBudget();
             if (!budget.run(() -> tryAll(original, extremes, budget))) {
-                overruns.add(method + " " + extremes.place());
+                overrun = method + " " + extremes.place();
                 // The step at which the budget ends depends on the machine, so the warning names the last.
                 List<?> values = extremes.values();
                 warnings.putIfAbsent(
@@ -113,12 +162,11 @@ final class ExtremeArguments {
 
     private Void tryAll(Original original, Extremes extremes, CallBudget budget) throws Exception {
         for (Object value : extremes.values()) {
-            progress.run();
             Variant variant = budget.measure(() -> variantOf(original, extremes, value));
             if (variant == null) {
                 continue;
             }
-            ScratchMachine machine = original.state().restoreInto(newMachine());
+            ScratchMachine machine = original.state().restoreInto(CheckedMachine.unchecked(definition));
             Map<String, Long> earlier = machine.timers();
             Throwable failure = budget.measure(() -> failureOf(() -> machine.call(variant.input())));
             if (failure != null) {
@@ -176,9 +224,5 @@ final class ExtremeArguments {
 
     private static String shorten(String warning) {
         return warning.replaceAll("([x0])\\1{200,}+…?", "$1$1$1…");
-    }
-
-    private CheckedMachine newMachine() {
-        return new CheckedMachine(definition, null, false, false);
     }
 }

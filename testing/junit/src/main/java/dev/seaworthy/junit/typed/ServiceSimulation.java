@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * <p>That finds rules which throw, are not deterministic, or misuse their transaction. Whether they do what you mean is
  * checked by {@linkplain #invariant invariants} and a {@linkplain #specification(Supplier) specification}.
  *
- * <p>After clean seeds, some of the calls are repeated with extreme arguments. An undeclared exception for those, or a
- * call of files, sockets or processes in a command, is a warning unless the simulation is {@linkplain #strict strict}.
+ * <p>After clean seeds, some of the calls are repeated with extreme arguments, in another JVM. An undeclared exception
+ * for those, or a call of files, sockets or processes in a command, is a warning unless the simulation is
+ * {@linkplain #strict strict}.
  *
  * <p>Every configuration method returns a new simulation. Seeds run on all processors, so the given functions must
  * share no mutable state.
@@ -209,7 +210,7 @@ public final class ServiceSimulation<S> {
         return new CheckedMachine(definitionOf(previous), null, checks.specification() != null, checks.hasOutcomes());
     }
 
-    private static Definition definitionOf(Service<?> service) {
+    static Definition definitionOf(Service<?> service) {
         return ((MemoryMachine) service.inMemory()).definition();
     }
 }

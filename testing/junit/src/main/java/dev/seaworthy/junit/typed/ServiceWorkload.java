@@ -36,13 +36,13 @@ record ServiceWorkload(
     }
 
     @Override
-    public List<String> warningsFrom(List<Sampled> sample, Runnable progress) throws Exception {
+    public List<String> warningsFrom(List<Sampled> sample, List<String> origin, Runnable progress) throws Exception {
         // With an empty name, rules with side effects could delete other files than those of the test.
         if (!checks.readsCode()) {
             return List.of();
         }
         return code.stream().anyMatch(it -> it.hazard() == Hazard.SIDE_EFFECT)
                 ? List.of("extreme arguments were not tried, because the rules have side effects")
-                : new ExtremeArguments(definition, progress).tryOn(sample);
+                : ExtremeArguments.tryOn(definition, sample, origin, progress);
     }
 }
