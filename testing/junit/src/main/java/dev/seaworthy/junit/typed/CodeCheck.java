@@ -114,10 +114,10 @@ final class CodeCheck {
         for (Class<?> type : types) {
             for (CompiledMethod method : code.methodsOf(type).toList()) {
                 if (type.isRecord() && isAccessor(method, type)) {
-                    visit(method, route);
+                    visit(method, route.certainIf(!method.logs()));
                 } else if (type.isRecord() && isCanonicalConstructor(method, type)) {
                     // A default for a missing component is not computed again when the record is decoded.
-                    visit(method, route.certainIf(isDecoded && !method.testsForNull()));
+                    visit(method, route.certainIf(isDecoded && !method.testsForNull() && !method.logs()));
                 } else if (IMPLICIT_METHODS.contains(method.name()) || code.isCallback(method)) {
                     visit(method, route.certainIf(false));
                 }

@@ -35,6 +35,7 @@ record CompiledMethod(
     private static final Pattern BOOTSTRAP = Pattern.compile("  (\\d+): #");
     private static final Pattern DYNAMIC = Pattern.compile("// InvokeDynamic #(\\d+):");
     private static final Pattern NULL_TEST = Pattern.compile(": if(non)?null |requireNonNullElse|Optional.ofNullable");
+    private static final Pattern LOGGING = Pattern.compile("[\\w.$]*[.$](\\w*Logger|Log|PrintStream)\\.");
     private static final Pattern WRITE = Pattern.compile("(?m)^ +\\d+: putstatic .*$");
     private static final Pattern CALL = Pattern.compile("(?:(invoke\\w+|getstatic|putstatic) .*// (?:\\w*Method|Field)"
             + "|(REF_(?:invoke|new)\\w+)) (?:(\\S+)\\.)?\"?([^\\s.\"]+)\"?:(\\S+)");
@@ -143,6 +144,11 @@ record CompiledMethod(
                 .map(Call::name)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Whether it logs or prints, so that a clock in it may serve only that. */
+    boolean logs() {
+        return calls.stream().anyMatch(it -> it.matches(LOGGING));
     }
 
     boolean reads(Field field) {

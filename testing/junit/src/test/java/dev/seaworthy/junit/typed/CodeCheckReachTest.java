@@ -1,6 +1,7 @@
 package dev.seaworthy.junit.typed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.typed.OnTimer;
@@ -121,6 +122,23 @@ class CodeCheckReachTest {
     void constructorOfAnArgumentFails() {
         assertFails("new Offer calls Instant.now during Nested.place", Nested.class, tx -> new Nested() {});
         assertFails("new Offer calls Instant.now during Timed.expire", Timed.class, tx -> new Timed() {});
+    }
+
+    record Logged(int count) {
+        Logged {
+            System.getLogger("orders").log(System.Logger.Level.DEBUG, "created at " + Instant.now());
+        }
+    }
+
+    interface Logging {
+        default void place(Logged order) {}
+    }
+
+    @Test
+    void constructorOfAnArgumentThatLogsOnlyWarns() {
+        assertLinesMatch(
+                List.of("new Logged calls Instant.now during Logging.place.*"),
+                warnings(Logging.class, tx -> new Logging() {}));
     }
 
     @Test
