@@ -174,14 +174,20 @@ public final class LevelDbFiles {
     /**
      * LevelDB records a new log file in the MANIFEST after it has synced a table, and with that the file's name. An
      * empty write buffer gives no table, so a power failure can keep the record without the name. The empty predecessor
-     * then still exists, and nothing was ever synced in the new file.
+     * then still exists, and nothing was ever synced in the new file. Each interrupted opening adds a later, empty
+     * file.
      */
     private boolean isSwitchInterrupted(TreeMap<Long, Path> logFiles) throws IOException {
-        return !logFiles.isEmpty()
-                && logFiles.lastKey() < manifest.logNumber()
-                && LevelDbLogScan.of(logFiles.lastEntry().getValue(), (offset, data) -> null)
-                                .writtenBytes()
-                        == 0;
+        Long predecessor = logFiles.floorKey(manifest.logNumber());
+        if (predecessor == null || predecessor == manifest.logNumber()) {
+            return false;
+        }
+        for (Path file : logFiles.tailMap(predecessor).values()) {
+            if (LevelDbLogScan.of(file, (offset, data) -> null).writtenBytes() > 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private TreeMap<Long, Path> logFiles() throws IOException {

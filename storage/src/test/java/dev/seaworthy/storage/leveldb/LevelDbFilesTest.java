@@ -88,6 +88,26 @@ class LevelDbFilesTest {
         assertNull(LevelDbStore.examine(data).damage());
     }
 
+    /** LevelDB creates its next log file before CURRENT names the MANIFEST that records it. */
+    @Test
+    void interruptedOpeningAfterAnInterruptedSwitchLosesNothing() throws IOException {
+        LevelDbStore.open(data, OPTIONS).close();
+        Path predecessor = only(".log");
+        LevelDbStore.open(data, OPTIONS).close();
+        Files.delete(only(".log"));
+        Path later = Files.createFile(data.resolve("000099.log"));
+        assertNotNull(LevelDbStore.examine(data).damage());
+        Files.createFile(predecessor);
+        Files.write(later, sound);
+        assertNotNull(LevelDbStore.examine(data).damage());
+
+        Files.write(later, new byte[0]);
+
+        try (LevelDbStore store = LevelDbStore.open(data, OPTIONS)) {
+            assertHoldsFirst(BATCHES, store);
+        }
+    }
+
     @Tag("slow")
     @Test
     void aTornTailIsCutWhereLevelDbRefusesAndExactlyTheBatchesBeforeItAreThere() throws IOException {
