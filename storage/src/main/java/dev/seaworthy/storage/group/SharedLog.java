@@ -244,18 +244,27 @@ public final class SharedLog implements LogScheduler.Store {
 
     /** The same for a replica whose log starts from a durable snapshot. */
     Stored createFrom(ReplicaId id, SnapshotMeta snapshot, long catalogVersion) {
-        return create(id, snapshot.configuration(), snapshot, catalogVersion);
+        return createFrom(id, snapshot, 0, catalogVersion);
     }
 
-    private Stored create(ReplicaId id, Configuration initial, SnapshotMeta snapshot, long catalogVersion) {
+    /** The same for a replica that replaces its former self, and continues this incarnation. */
+    Stored createFrom(ReplicaId id, SnapshotMeta snapshot, long incarnation, long catalogVersion) {
+        HardState state = new HardState(snapshot.last().term(), null, incarnation, false);
+        StorageBatch first = new StorageBatch(
+                1, state, 1, StorageBatch.startingFrom(snapshot).start(), List.of());
+        return create(id, snapshot.configuration(), first, catalogVersion);
+    }
+
+    private Stored create(ReplicaId id, Configuration initial, StorageBatch first, long catalogVersion) {
         PrefixedStore keys = range(LOG, id);
         PrefixedStore slots = range(SLOTS, id);
         keys.beginEmpty();
         slots.beginEmpty();
         DurableLogStore.init(keys, new KeyedSlots(slots), initial);
-        if (snapshot != null) {
-            journal.coverTerm(snapshot.last().term());
-            DurableLogStore.open(keys, new KeyedSlots(slots)).write(StorageBatch.startingFrom(snapshot));
+        if (first != null) {
+            journal.coverTerm(first.hardState().term());
+            journal.coverIncarnation(first.hardState().incarnation());
+            DurableLogStore.open(keys, new KeyedSlots(slots)).write(first);
         }
         boolean lost = false;
         if (id.groupId() != GroupCatalog.GROUP_ID) {

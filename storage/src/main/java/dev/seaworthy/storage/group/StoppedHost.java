@@ -3,7 +3,6 @@ package dev.seaworthy.storage.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -13,7 +12,6 @@ import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.Inspection;
@@ -203,11 +201,8 @@ public final class StoppedHost {
         SnapshotMeta snapshot = archive(groupId).save(last, timeNanos, last.index(), hosts, state.snapshot());
         new SnapshotReader(new PrefixedBlobs(blobs, find(groupId).id()), snapshot).verify();
         log.remove(find(groupId).id(), state.version());
-        log.createFrom(find(groupId).id(), snapshot, state.version());
-        log.commit();
         // The surviving hosts would take a lower incarnation for a rollback.
-        HardState continued = new HardState(last.term(), null, old.hardState().incarnation(), false);
-        log.write(find(groupId).id(), new StorageBatch(1, continued, 0, null, List.of()));
+        log.createFrom(find(groupId).id(), snapshot, old.hardState().incarnation(), state.version());
         log.commit();
         log.syncMark();
     }
