@@ -110,6 +110,10 @@ final class Damage {
         return done.isEmpty();
     }
 
+    boolean concernsTable() {
+        return firstWrongBytes.keySet().stream().anyMatch(it -> it.endsWith(".sst"));
+    }
+
     boolean concernsDatabase() {
         return firstWrongBytes.keySet().stream().anyMatch(it -> it.endsWith(DiskLedger.FILE));
     }
@@ -117,7 +121,10 @@ final class Damage {
     /** How many of the first values of a series are intact. */
     int intactCount(char series) {
         Set<Integer> numbers = new TreeSet<>(Values.numbersIn(inLog.toString(), series));
-        Values.numbersIn(compacted.toString(), series).forEach(numbers::remove);
+        // A member's snapshot covers the command of each key in it, even if only a database holds that command.
+        for (char covering : List.of(series, SweptMember.KEYS)) {
+            Values.numbersIn(compacted.toString(), covering).forEach(numbers::remove);
+        }
         numbers.addAll(Values.numbersIn(inCopies.toString(), series));
         return (int) IntStream.iterate(1, numbers::contains, it -> it + 1).count();
     }

@@ -180,7 +180,7 @@ final class MemberRepair implements Trial {
                 checkServed(data);
             } catch (DamagedStoreException refused) {
                 // LevelDB meets a damaged block only when it compacts, which may be at the second start.
-                if (survivor.damage().isNone() || data.toString().equals(result)) {
+                if (!survivor.damage().concernsTable() || data.toString().equals(result)) {
                     throw refused;
                 }
             }
