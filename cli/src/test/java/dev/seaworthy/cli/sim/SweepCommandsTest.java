@@ -96,9 +96,17 @@ class SweepCommandsTest {
                 CampaignJson.of(read, seed -> "seed " + seed).findValuesAsText("replay"));
     }
 
-    /** Each was once a false alarm. */
+    /** Each once failed: the first two for bugs of the product, the others as false alarms. */
     @ParameterizedTest
-    @ValueSource(strings = {"group-restore:57:wrong-write:0", "member-repair:1503", "host-repair:76:no-space:123"})
+    @ValueSource(
+            strings = {
+                "migration:119:power-failure:285",
+                "host-repair:5:wrong-write:7",
+                "group-restore:57:wrong-write:0",
+                "member-repair:1503",
+                "member-repair:3129",
+                "host-repair:76:no-space:123"
+            })
     void stepPasses(String step) {
         Shell.run("replay", step).expect(0);
     }

@@ -87,7 +87,7 @@ final class HostRepair implements Trial {
             }
         } finally {
             // Such a message also names the error of the disk, which an operator corrects first.
-            if (files.faults().struck().isPresent() && !files.faults().has(Faults.Kind.NO_SPACE)) {
+            if (files.faults().has(Faults.Kind.IO_ERROR)) {
                 operator.warnings.removeIf(it -> it.contains(Remedy.Accept.DAMAGED_DATABASE.option));
             }
         }

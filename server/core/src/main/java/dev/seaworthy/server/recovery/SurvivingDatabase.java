@@ -54,8 +54,19 @@ public final class SurvivingDatabase implements AutoCloseable {
         }
     }
 
-    /** Runs the user's verification, if there is one. That takes a checkpoint, not the files of an open database. */
+    /**
+     * Runs the user's verification, if there is one. That takes a checkpoint, not the files of an open database. The
+     * disk may have damaged only that checkpoint, so the database counts as damaged if a second one fails too.
+     */
     public void verify() throws IOException {
+        try {
+            verifyCheckpoint();
+        } catch (RefusalException first) {
+            verifyCheckpoint();
+        }
+    }
+
+    private void verifyCheckpoint() throws IOException {
         DurableStateMachine machine = database.machine();
         Path checkpoint = files.checkpoint(0);
         files.allocate(checkpoint, List.of());
