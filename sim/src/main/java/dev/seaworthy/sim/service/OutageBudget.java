@@ -42,6 +42,9 @@ final class OutageBudget {
     private long settlingNanos;
     private long disturbances;
 
+    /** Whether a broken member has been the preferred leader since the budget was renewed. */
+    private boolean prefersBrokenMember;
+
     OutageBudget(World world, ServiceModel service) {
         this.world = world;
         this.service = service;
@@ -49,6 +52,7 @@ final class OutageBudget {
 
     void renew() {
         forgetOutages();
+        prefersBrokenMember = false;
         renewedNanos = world.now();
         disturbances = world.disturbances().count();
     }
@@ -76,10 +80,30 @@ final class OutageBudget {
         }
     }
 
-    /** How often a backoff may have ended. Each time costs a transfer, and the replacement of the new leader. */
+    /**
+     * How often the backoff of a broken, preferred member may have ended. Each time costs a transfer, and the
+     * replacement of the new leader.
+     */
     private int retries() {
         long backoffs = undisturbedNanos() / (BACKOFF_UNITS * world.scenario().progressUnitNanos());
-        return Math.max(0, Long.SIZE - 2 - Long.numberOfLeadingZeros(backoffs + 1));
+        prefersBrokenMember |= isBrokenMemberPreferred();
+        return prefersBrokenMember ? Math.max(0, Long.SIZE - 2 - Long.numberOfLeadingZeros(backoffs + 1)) : 0;
+    }
+
+    /** A member is preferred for a better priority than all healthy voters have. For balance, any host may be. */
+    private boolean isBrokenMemberPreferred() {
+        int broken = bestPriority(/* isHealthy= */ false);
+        return broken < (world.scenario().hosts() == null ? bestPriority(/* isHealthy= */ true) : Integer.MAX_VALUE);
+    }
+
+    private int bestPriority(boolean isHealthy) {
+        return service.replicas.oracles().committedConfiguration().voters().stream()
+                .filter(service::runs)
+                .mapToInt(it -> (int) it.nodeId())
+                .filter(node -> service.isHealthy(node) == isHealthy)
+                .map(node -> world.scenario().machines().get(node - 1).electionPriority())
+                .min()
+                .orElse(Integer.MAX_VALUE);
     }
 
     /** A healthy majority has not served for this long since the last check. */
