@@ -44,6 +44,22 @@ class ForwardingTest {
     }
 
     @Test
+    void smallWriteThatWasLostTwiceIsSentAgainWithoutAnotherRoundTrip() {
+        List<Sent> frames = new ArrayList<>();
+        // The write, a poll, the report of its loss, and the write again. After that, the leader's frames are lost.
+        cluster.delivers = sent -> !sent.isForwarding()
+                || frames.add(sent)
+                        && (frames.size() == 2 || frames.size() == 3 || frames.size() > 4 && sent.from() == 2);
+        Pending<KvReply> write = cluster.submit(2, put("k", 1));
+        cluster.run(TIMEOUT / 2);
+        assertEquals(1, cluster.version("k"));
+
+        cluster.heal();
+        assertNull(cluster.await(write).cause());
+        assertEquals(1, cluster.version("k"));
+    }
+
+    @Test
     void duplicateIsNotExecutedAfterTheLeaderHasForgottenTheWrite() {
         List<Sent> copies = new ArrayList<>();
         cluster.delivers = sent -> !sent.isForwarding() || copies.add(sent);

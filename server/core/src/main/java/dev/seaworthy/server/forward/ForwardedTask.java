@@ -22,6 +22,9 @@ public final class ForwardedTask {
     /** Whether anything was sent or received for the task since the last poll timer. */
     boolean active = true;
 
+    /** Whether the leader has reported that the task has not arrived. */
+    boolean wasLost;
+
     /** How many poll timers the task has outlived since its term was known to be over. */
     int latePolls;
 

@@ -18,6 +18,9 @@ final class LeaderLink {
     /** A former leader that still runs reports its outcomes at about the time at which followers apply them. */
     private static final int LATE_POLLS_MAX = 3;
 
+    /** A lost task up to this size is repeated until it is answered. A larger one could saturate a slow link. */
+    private static final int REPEATED_BYTES_MAX = 1 << 10;
+
     private final ServerContext server;
     private final FrameSender sender;
     private final Member leader;
@@ -105,10 +108,17 @@ final class LeaderLink {
             } else if (termApplied && ++task.latePolls > LATE_POLLS_MAX) {
                 server.observer().onProbe(ServerProbe.FORMER_LEADER_SILENT);
                 complete(task, new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN));
+            } else if (isRepeated(task)) {
+                outbox.add(task.submit);
             } else {
                 outbox.add(new ForwardMessage.Poll(task.number(), task.receivedBytes));
             }
         }
+    }
+
+    /** On a lossy link, one message gets through much sooner than a poll, its reply and the task in a row. */
+    private static boolean isRepeated(ForwardedTask task) {
+        return task.wasLost && task.result == null && task.submit.bytes() <= REPEATED_BYTES_MAX;
     }
 
     void onReply(ForwardMessage reply) {
@@ -125,7 +135,8 @@ final class LeaderLink {
                 complete(task, failure.outcome());
             }
         } else {
-            task.active = true;
+            task.wasLost = true;
+            task.active = !isRepeated(task);
             outbox.add(task.submit);
         }
     }
