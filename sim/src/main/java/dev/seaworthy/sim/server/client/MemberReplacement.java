@@ -26,6 +26,9 @@ final class MemberReplacement {
     /** 0 until a voter is given up. */
     private long lost;
 
+    /** Whether a learner has got an id that no machine has. Ids only rise, so no later one can be the spare. */
+    private boolean lacksSpare;
+
     MemberReplacement(OperatorSession session) {
         this.session = session;
         world = session.world();
@@ -78,9 +81,13 @@ final class MemberReplacement {
                 .map(MemberList.Entry::member)
                 .findFirst()
                 .orElse(null);
-        if (spare == null) {
+        if (spare == null && lacksSpare) {
+            session.operation().end("no machine is left to replace n" + lost);
+            return null;
+        } else if (spare == null) {
             return new MemberRequest.Add(URLS, true);
         } else if (spare.nodeId() > world.scenario().nodes()) {
+            lacksSpare = true;
             return new MemberRequest.Remove(spare.nodeId());
         }
         long diskId = world.member((int) spare.nodeId()).diskId();
