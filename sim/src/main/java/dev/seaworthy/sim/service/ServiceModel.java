@@ -42,6 +42,13 @@ public final class ServiceModel {
     /** A database with tiny batches may need a job for each entry, so it must do this many in an election timeout. */
     private static final int DATABASE_JOBS_MIN = 100;
 
+    /**
+     * A call waits for two jobs of the leader's database, and for those of the command before it. If they exceed its
+     * bound, the leader is more than slightly slow. Followers can notice that only while the database is used, so
+     * {@link ElectionMonitor} bounds the time for which it lags.
+     */
+    private static final int JOBS_PER_CALL = 4;
+
     /** A leader with these faults may stay, and then has to let the others serve. */
     private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
 
@@ -395,6 +402,8 @@ public final class ServiceModel {
         long nanos = TimeBound.ELECTION.nanos(world.scenario());
         return !isHealthy(leader)
                 && world.now() - closedNanos[Disturbances.ALL] > nanos
+                && JOBS_PER_CALL * world.machine(leader).database().delayNanos()
+                        < TimeBound.RETRIES.nanos(world.scenario())
                 && allRunNewestRelease()
                 && world.faults()
                         .hasSufferedOnly(

@@ -78,6 +78,11 @@ public final class DiskQueue {
         delayNanos = nanos;
     }
 
+    /** For how long a fault makes {@link #unlessStalled} wait. */
+    public long delayNanos() {
+        return delayNanos;
+    }
+
     /** Completes an operation; false if its process has ended, or if the disk is stalled. */
     private boolean onDone(Work done) {
         if (done.life() != life) {
