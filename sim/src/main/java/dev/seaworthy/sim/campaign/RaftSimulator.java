@@ -11,6 +11,7 @@ import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ServiceScenarios;
+import dev.seaworthy.sim.scenario.Variation;
 
 /** The simulator of this module, running the engine that this class is linked against. */
 public final class RaftSimulator implements Simulator {
@@ -26,6 +27,11 @@ public final class RaftSimulator implements Simulator {
 
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
+        Scenario drawn = draw(seed, portfolio);
+        return portfolio.profile() == Profile.CALM ? drawn : Variation.addTo(drawn);
+    }
+
+    private static Scenario draw(long seed, Portfolio portfolio) {
         boolean mixed = portfolio.nodes() == 0
                 && portfolio.profile() == null
                 && portfolio.recipe() == null

@@ -45,6 +45,7 @@ public final class SimDisk {
     private boolean failsRead;
     private int failedReads;
     private int failsAfter = -1;
+    private boolean interrupts;
     private long version;
     private boolean flipped;
     private long requestedSyncs;
@@ -333,6 +334,13 @@ public final class SimDisk {
     /** Makes one write or sync fail after the given number of successful ones; negative for never. */
     public void failAfter(int writes) {
         failsAfter = writes;
+        interrupts = false;
+    }
+
+    /** The same as the last step before a power failure, which may then tear the write whose sync has failed. */
+    public void interruptAfter(int writes) {
+        failsAfter = writes;
+        interrupts = true;
     }
 
     /** How many reads have failed because of {@link #failNextRead}. */
@@ -440,6 +448,7 @@ public final class SimDisk {
             // After a failed sync, the operating system may discard the data, so that a later sync has nothing left to
             // write.
             undoLog.forEach(write -> write.doomed |= write.slot == slot);
+            undoLog.forEach(write -> write.asked |= interrupts && write.slot == slot);
             throw new InjectedErrorException("the disk cannot sync: input/output error");
         }
         for (UnsyncedWrite write : undoLog) {

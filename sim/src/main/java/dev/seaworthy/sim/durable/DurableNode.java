@@ -13,6 +13,7 @@ import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.scenario.Variation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -251,7 +252,8 @@ public final class DurableNode {
             host.trace("stops between apply and commit");
         }
         close();
-        disk.reset(powerFails ? left.afterPowerFailure(draws) : left);
+        left = powerFails ? left.afterPowerFailure(draws) : left;
+        disk.reset(host.has(Variation.LEFTOVER_FILES) && draws.percent(50) ? left.withLeftovers(draws) : left);
         pendingWrite = null;
         interruption = null;
         beforeCommit = null;

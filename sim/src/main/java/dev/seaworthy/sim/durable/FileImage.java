@@ -125,8 +125,8 @@ public final class FileImage {
         return new FileImage(kept);
     }
 
-    /** Cuts every file to a share of its size. */
-    FileImage truncated(int percent) {
+    /** Cuts every file to a share of its size, or pads it with zeros. */
+    FileImage resized(int percent) {
         TreeMap<String, byte[]> cut = new TreeMap<>(files);
         cut.replaceAll((name, content) -> Arrays.copyOf(content, share(content.length, percent)));
         return new FileImage(cut);

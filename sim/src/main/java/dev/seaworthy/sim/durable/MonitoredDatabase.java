@@ -11,6 +11,7 @@ import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.Variation;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ final class MonitoredDatabase extends RecordedDatabase {
     private final CheckpointOracle checkpoints;
     private final TreeMap<Path, CheckpointWriter> openWriters = new TreeMap<>();
     private Diagnosis diagnosis;
+    private int batchChecks;
 
     /** The last command that the instance has committed. */
     private long index;
@@ -223,6 +225,16 @@ final class MonitoredDatabase extends RecordedDatabase {
                     sink, name, " has answered one after ", Sentence.index(index), difference);
         }
         return answer;
+    }
+
+    @Override
+    public boolean isBatchFull() {
+        return super.isBatchFull() || node.host.has(Variation.FULL_BATCHES) && ++batchChecks % 3 == 0;
+    }
+
+    @Override
+    public boolean checkpointsLinkFiles() {
+        return super.checkpointsLinkFiles() || node.host.has(Variation.LINKED_CHECKPOINTS);
     }
 
     @Override

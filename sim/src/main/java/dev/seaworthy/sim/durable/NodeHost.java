@@ -3,6 +3,7 @@ package dev.seaworthy.sim.durable;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.storage.thread.SpaceBudget;
 
 /** What a simulated machine provides for its database. */
@@ -36,6 +37,9 @@ public interface NodeHost {
 
     /** Draws whether a backup begins now, with a probability in parts per million. The index keys the draw. */
     boolean startsBackup(int ppm, long index);
+
+    /** Whether the run has this variation. */
+    boolean has(Variation variation);
 
     /** Fires the triggers of faults. */
     void onEvent(TriggerEvent event);

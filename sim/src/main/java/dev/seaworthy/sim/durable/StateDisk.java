@@ -26,6 +26,12 @@ final class StateDisk implements StateDirectory.Syncer {
             return new State(other, synced, durable);
         }
 
+        /** As after an abandoned transfer, whose files had the names of the database's own, but other sizes. */
+        State withLeftovers(DrawSequence draws) {
+            FileImage files = live.under(live.has(INCOMING) ? INCOMING : CURRENT);
+            return withLive(live.with(INCOMING, files.resized(draws.below(300)).with("stray/", files)));
+        }
+
         State afterPowerFailure(DrawSequence draws) {
             FileImage left = switch (draws.below(5)) {
                 case 0 -> live;
@@ -35,7 +41,7 @@ final class StateDisk implements StateDirectory.Syncer {
                 default -> durable;
             };
             if (live.has(INCOMING)) {
-                left = left.with(INCOMING, live.under(INCOMING).truncated(draws.below(101)));
+                left = left.with(INCOMING, live.under(INCOMING).resized(draws.below(101)));
             }
             return new State(left, left, left);
         }

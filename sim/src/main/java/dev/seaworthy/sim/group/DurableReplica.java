@@ -9,6 +9,7 @@ import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.util.function.Consumer;
@@ -157,6 +158,11 @@ public final class DurableReplica implements NodeHost {
     @Override
     public long usableBytes() {
         return machine.disk.volume.usableBytes();
+    }
+
+    @Override
+    public boolean has(Variation variation) {
+        return world.scenario().replica().has(variation);
     }
 
     @Override

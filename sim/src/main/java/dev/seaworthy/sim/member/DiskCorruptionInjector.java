@@ -13,6 +13,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.member.storage.NodeStorage;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.HardStateRecord;
@@ -41,6 +42,7 @@ final class DiskCorruptionInjector {
     private static final int LAYER = 10;
     private static final int FILE_PERCENT = 60;
     private static final int INTERRUPTED_START_PERCENT = 30;
+    private static final int REPETITIONS_MAX = 2;
     private static final int WRITES_OF_START_MAX = 6;
     private static final int TABLES_UNTIL_COMPACTION_MAX = 4;
 
@@ -167,20 +169,29 @@ final class DiskCorruptionInjector {
         return !losses.isEmpty() || doubtful;
     }
 
-    /** The power may fail during a start that finds a loss. The next one may find none, but must still recover. */
+    /** The power may fail during a start. If that one finds a loss, the next may find none, but must still recover. */
     void interruptStart(int incarnation) {
         DrawSequence draws = world.draws(RandomStream.CRASH, -node.id, incarnation);
-        if (losses.isEmpty()
+        boolean repeats =
+                world.scenario().replica().has(Variation.INTERRUPTED_STARTS) && !isUnjudged() && disk().unsynced() == 0;
+        if (losses.isEmpty() && !repeats
                 || disk().files().hasDamagedBlock()
                 || world.faults().suffers(node.id, FaultKind::liesInWait)
                 || !draws.percent(INTERRUPTED_START_PERCENT)) {
             return;
         }
-        disk().failAfter(draws.below(WRITES_OF_START_MAX));
-        String unused = storage().refusal();
-        world.machine(node.id).failPower(incarnation);
-        mustRecover = true;
-        doubtful = true;
+        for (int attempt = repeats ? 1 + draws.below(REPETITIONS_MAX) : 0; attempt >= 0; attempt--) {
+            if (repeats) {
+                // A start first writes and syncs each copy of the hard state.
+                disk().interruptAfter(1 + 2 * draws.below(2));
+            } else {
+                disk().failAfter(draws.below(WRITES_OF_START_MAX));
+            }
+            String unused = storage().refusal();
+            world.machine(node.id).failPower(incarnation - (attempt << Short.SIZE));
+        }
+        mustRecover |= !repeats;
+        doubtful |= !repeats;
         losses.clear();
     }
 

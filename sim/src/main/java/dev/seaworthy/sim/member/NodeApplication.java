@@ -29,6 +29,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.SimEvaluation;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -255,6 +256,11 @@ final class NodeApplication implements NodeHost {
     @Override
     public long usableBytes() {
         return node.storage.usableBytes();
+    }
+
+    @Override
+    public boolean has(Variation variation) {
+        return world.scenario().replica().has(variation);
     }
 
     @Override

@@ -44,6 +44,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     private SnapshotDemandOracle snapshotDemand;
 
     private boolean rare;
+    private boolean timeoutNow;
     private boolean aboutRead;
     private long turns;
     private long heardNanos;
@@ -139,6 +140,10 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         return rare;
     }
 
+    boolean wasTimeoutNow() {
+        return timeoutNow;
+    }
+
     /** Whether the last message sent asks for a read index, or reports one. */
     boolean wasAboutRead() {
         return aboutRead;
@@ -220,6 +225,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         rare = message instanceof Message.AppendEntriesReply reply
                 ? !reply.success()
                 : !(message instanceof Message.AppendEntries);
+        timeoutNow = message instanceof Message.TimeoutNow;
         aboutRead = message instanceof Message.ReadIndex || message instanceof Message.ReadIndexReply;
     }
 

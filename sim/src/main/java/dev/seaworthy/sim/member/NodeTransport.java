@@ -10,6 +10,8 @@ import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.narration.PacketFactory;
 import dev.seaworthy.sim.network.InFlightFrame;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.SimLink;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
@@ -36,7 +38,14 @@ final class NodeTransport implements Transport {
             ExtensionMessage.ELECTION_PROBE_REPLY,
             ExtensionMessage.DIGEST_REPORT);
 
-    private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)
+    private record Outgoing(
+            ByteBuffer[] parts,
+            int bytes,
+            long number,
+            long identity,
+            boolean rare,
+            boolean aboutRead,
+            boolean timeoutNow)
             implements OutboundFrame {}
 
     private final Map<Integer, SimLink> links = new TreeMap<>();
@@ -76,7 +85,7 @@ final class NodeTransport implements Transport {
             int size = cluster.application != null ? EXTENSION_FRAME_BYTES : whole.remaining();
             enqueue(
                     (int) to.nodeId(),
-                    new Outgoing(new ByteBuffer[] {whole}, size, cluster.nextFrame(), identity, true, false));
+                    new Outgoing(new ByteBuffer[] {whole}, size, cluster.nextFrame(), identity, true, false, false));
             if (STATUS_MESSAGES.stream().noneMatch(type -> type.isTypeOf(whole))) {
                 monitor.serviceFrameSent();
             }
@@ -89,7 +98,8 @@ final class NodeTransport implements Transport {
                             cluster.nextFrame(),
                             monitor.lastSentIdentity(),
                             monitor.wasRare(),
-                            monitor.wasAboutRead()));
+                            monitor.wasAboutRead(),
+                            monitor.wasTimeoutNow()));
         }
     }
 
@@ -142,12 +152,18 @@ final class NodeTransport implements Transport {
             return true;
         };
         long checksum = cluster.application == null ? frame.getInt(Integer.BYTES) : outgoing.number();
-        int copies = SimLink.transmit(
-                world,
-                node,
-                to,
-                new SimLink.Transmission(frame, outgoing.bytes(), outgoing.identity(), outgoing.rare(), checksum),
-                receiver);
+        boolean isLost = outgoing.timeoutNow()
+                && world.scenario().replica().has(Variation.LOST_TIMEOUT_NOW)
+                && world.faults().suffers(to, FaultKind.LOSS::equals);
+        int copies = isLost
+                ? 0
+                : SimLink.transmit(
+                        world,
+                        node,
+                        to,
+                        new SimLink.Transmission(
+                                frame, outgoing.bytes(), outgoing.identity(), outgoing.rare(), checksum),
+                        receiver);
         world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
         if (copies == 0) {
             cluster.service.onFrameLost(node, to);

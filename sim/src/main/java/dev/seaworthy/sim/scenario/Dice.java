@@ -56,7 +56,12 @@ final class Dice {
         DISASTER(59),
         TYPED_SERVICE(60),
         OVERLAPS(61),
-        FRAMES_IN_FLIGHT(62);
+        FRAMES_IN_FLIGHT(62),
+        VARIATIONS(63),
+        RESTARTED_TRANSFER(64),
+        FAILED_HANDOVER(65),
+        FLOODS(66),
+        ONE_WAY_FAULT(67);
 
         private final int code;
 

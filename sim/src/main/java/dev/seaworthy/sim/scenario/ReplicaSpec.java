@@ -2,6 +2,7 @@ package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.sim.kernel.RecordDraft;
+import java.util.List;
 
 /**
  * The setup of every replica, apart from its limits.
@@ -20,6 +21,7 @@ import dev.seaworthy.sim.kernel.RecordDraft;
  * @param digestNanos the interval at which replicas compare digests; null if they do not
  * @param otherDigestNode the node whose code computes the digest of its state in another way, as during an upgrade;
  *     null for none
+ * @param variations what ports and state machines do beyond the usual; null for nothing
  */
 public record ReplicaSpec(
         int snapshotEntries,
@@ -30,7 +32,8 @@ public record ReplicaSpec(
         Long snapshotLogBytesMax,
         InternalLimits internalLimits,
         Long digestNanos,
-        Integer otherDigestNode) {
+        Integer otherDigestNode,
+        List<Variation> variations) {
     /** The value of {@code leaseDriftPpm} for no leases. */
     public static final int NO_LEASES = -1;
 
@@ -73,7 +76,6 @@ public record ReplicaSpec(
                 loadedBytesMax,
                 snapshotLogBytesMax,
                 internalLimits,
-                null,
                 null);
     }
 
@@ -96,10 +98,12 @@ public record ReplicaSpec(
                 snapshotLogBytesMax,
                 internalLimits,
                 digestNanos,
+                null,
                 null);
     }
 
     public ReplicaSpec {
+        variations = variations == null ? null : List.copyOf(variations);
         if (digestNanos != null && digestNanos < 1) {
             throw new IllegalArgumentException("digestNanos is at least 1, not " + digestNanos);
         }
@@ -127,6 +131,11 @@ public record ReplicaSpec(
     /** A copy with another {@code digestNanos}. */
     public ReplicaSpec withDigestNanos(Long nanos) {
         return new RecordDraft<>(this).set("digestNanos", nanos).build();
+    }
+
+    /** Whether the run has this variation. */
+    public boolean has(Variation variation) {
+        return variations != null && variations.contains(variation);
     }
 
     /** Whether leases serve reads. */

@@ -97,7 +97,8 @@ final class EnvironmentShrinker {
         }
         variants.reset("replica", plain, "digestNanos");
         variants.set("replica", plain.withDigestNanos(scenario.replica().digestNanos()));
-        for (String name : List.of("internalLimits", "snapshotLogBytesMax", "loadedBytesMax", "slowTurnsPpm")) {
+        for (String name :
+                List.of("variations", "internalLimits", "snapshotLogBytesMax", "loadedBytesMax", "slowTurnsPpm")) {
             variants.reset("replica", plain, name);
         }
         variants.reset("replica", plain, "logCacheBytesMax", "leaseDriftPpm");

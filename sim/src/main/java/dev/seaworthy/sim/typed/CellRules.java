@@ -16,8 +16,15 @@ import java.util.function.Predicate;
  * @param revision differs between processes
  * @param clock differs between calls
  * @param isNew whether no call of the run, in any group, has drawn a random value before
+ * @param exercisesTables see {@link TableExercise}
  */
-record CellRules(Transaction tx, int firstFreeVersion, long revision, LongSupplier clock, Predicate<UUID> isNew)
+record CellRules(
+        Transaction tx,
+        int firstFreeVersion,
+        long revision,
+        LongSupplier clock,
+        Predicate<UUID> isNew,
+        boolean exercisesTables)
         implements Cells.Next {
     static final Table<String, Cell> CELLS = Table.of("cells", String.class, Cell.class);
     static final Table<String, String> PADDING = Table.of("padding", String.class, String.class);
@@ -51,7 +58,11 @@ record CellRules(Transaction tx, int firstFreeVersion, long revision, LongSuppli
     public Change act(String key, Action action, int amount) {
         Change change = put(key, get(key).writer());
         switch (action) {
-            case NOTHING -> {}
+            case NOTHING -> {
+                if (exercisesTables) {
+                    new TableExercise(tx).run();
+                }
+            }
             case WRITE_MUCH -> tx.put(PADDING, key, change.after().token() + "x".repeat(amount));
             case SCHEDULE, SCHEDULE_FAILING -> {
                 boolean fails = action == Action.SCHEDULE_FAILING;

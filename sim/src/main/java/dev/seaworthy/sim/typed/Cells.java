@@ -25,6 +25,7 @@ interface Cells {
 
     /** What a command does after it has changed its cell. */
     enum Action {
+        /** Nothing that other calls see. */
         NOTHING,
         /** Stores a row that may need several entries. */
         WRITE_MUCH,

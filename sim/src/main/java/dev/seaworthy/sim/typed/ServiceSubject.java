@@ -11,8 +11,10 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServiceScenarios;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.world.SimEvaluation;
+import dev.seaworthy.typed.Declaration;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.runtime.MemoryMachine;
@@ -55,11 +57,14 @@ public final class ServiceSubject implements Subject {
     /** The state machines of a process that starts. */
     private Supplier<ServiceInMemory> newCode(boolean isPrevious) {
         long revision = ++revisions;
+        boolean exercises = scenario.replica().has(Variation.TABLE_OPERATIONS);
+        Declaration[] tables =
+                exercises ? new Declaration[] {TableExercise.ROWS, TableExercise.COPY} : new Declaration[0];
         Function<Transaction, CellRules> rules =
-                tx -> new CellRules(tx, firstFreeVersion(), revision, () -> ++clock, drawn::add);
+                tx -> new CellRules(tx, firstFreeVersion(), revision, () -> ++clock, drawn::add, exercises);
         Service<?> service = isPrevious || start == ServiceScenarios.Start.NEW
-                ? Service.of(Cells.class, rules)
-                : Service.of(Cells.Next.class, rules);
+                ? Service.of(Cells.class, rules, tables)
+                : Service.of(Cells.Next.class, rules, tables);
         Service<?> limited = service.withCallTimeout(
                 Duration.ofNanos(SimEvaluation.CALL_TIMEOUTS * scenario.limits().electionTimeoutMaxNanos()));
         return () -> new ServiceInMemory((MemoryMachine) limited.inMemory(), !isPrevious || previousHasOutcomes());

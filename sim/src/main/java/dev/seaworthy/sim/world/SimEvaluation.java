@@ -8,6 +8,7 @@ import dev.seaworthy.engine.group.GroupMemory;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
+import dev.seaworthy.sim.scenario.Variation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,6 +23,8 @@ public final class SimEvaluation {
 
     /** For how many election timeouts such a call may run. */
     public static final int CALL_TIMEOUTS = 1;
+
+    private static final int SLOW_PERCENT = 1;
 
     private final World world;
     private final int node;
@@ -67,9 +70,21 @@ public final class SimEvaluation {
         List<Runnable> stuck = new ArrayList<>();
         JobRunner workers = (work, done) -> {
             Runnable job = () -> run(work, () -> replica.accept(done), stuck);
-            later(0, onDisk ? () -> world.machine(node).database().unlessStalled(job) : job);
+            later(waitNanos(), onDisk ? () -> world.machine(node).database().unlessStalled(job) : job);
         };
         return new EvaluationPorts(workers, failure -> onFailure(failure, stuck), memory, groupId, limits);
+    }
+
+    /** For how long a job waits for a worker. Like a call that hangs, a long wait holds up the calls of all members. */
+    private long waitNanos() {
+        if (!world.scenario().replica().has(Variation.SLOW_RULES)
+                || world.now() >= world.scenario().healNanos()
+                || !draws.percent(SLOW_PERCENT)) {
+            return 0;
+        }
+        long nanos = draws.logUniform(world.timeoutNanos() / 10, 2 * world.timeoutNanos());
+        world.disturbances().occurUntil(Disturbances.ALL, world.now() + nanos);
+        return nanos;
     }
 
     private void run(Runnable work, Runnable done, List<Runnable> stuck) {

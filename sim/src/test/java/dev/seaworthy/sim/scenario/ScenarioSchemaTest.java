@@ -57,6 +57,7 @@ class ScenarioSchemaTest {
             "snapshotLogBytesMax",
             "internalLimits",
             "digestNanos",
+            "variations",
             "snapshotsNeedSpace",
             "markNanos",
             "store",

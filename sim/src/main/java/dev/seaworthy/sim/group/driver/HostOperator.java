@@ -13,6 +13,7 @@ import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.group.served.OperatorCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.SortedSet;
@@ -22,6 +23,8 @@ import java.util.function.Predicate;
 final class HostOperator {
     /** So long after the heal, no call from before it is left in any host. */
     private static final int JOIN_TIMEOUTS_MAX = 60;
+
+    private static final int VOTERS_MIN = 3;
 
     private final World world;
     private final HostCluster cluster;
@@ -67,8 +70,7 @@ final class HostOperator {
 
     /** Whether the machines, or their reports, differ from the last list of hosts. */
     boolean mayHaveWork() {
-        return wanted.stream()
-                        .anyMatch(node -> !listed.isVoter(cluster.host(node).member()))
+        return wanted.stream().anyMatch(node -> !hasItsRole(node, listed))
                 || cluster.hosts.stream()
                         .anyMatch(host -> isUnwanted(host) && (undecided[host.id] == 0 || hasWaitedInVain(host)))
                 || reports.contradict(listed);
@@ -96,6 +98,17 @@ final class HostOperator {
         return done;
     }
 
+    private boolean hasItsRole(long node, Configuration hosts) {
+        Member member = cluster.host(node).member();
+        return hosts.isVoter(member)
+                || hosts.contains(member)
+                        && world.scenario().replica().has(Variation.LEARNER_HOSTS)
+                        && hosts.voters().stream()
+                                        .filter(it -> wanted.contains(it.nodeId()))
+                                        .count()
+                                >= VOTERS_MIN;
+    }
+
     private boolean isUnwanted(SimHost host) {
         return host.isInService() && !wanted.contains((long) host.id);
     }
@@ -113,7 +126,7 @@ final class HostOperator {
         }
         for (long node : wanted) {
             Member member = cluster.host(node).member();
-            if (!current.isVoter(member)) {
+            if (!hasItsRole(node, current)) {
                 addOrPromote(node, current.contains(member));
                 return true;
             }
