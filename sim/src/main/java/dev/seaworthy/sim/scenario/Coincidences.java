@@ -3,12 +3,16 @@ package dev.seaworthy.sim.scenario;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Draws faults and requests that meet an operation between its steps, and losses of one kind of files. */
 final class Coincidences {
     private static final int LOST_FILES_PERCENT = 20;
     private static final int AIMED_PERCENT = 50;
     private static final int FORBIDDEN_PERCENT = 30;
+
+    /** Together, so many repeat most frames. */
+    private static final int STALE_FAULTS = 4;
 
     private static final int IN_FLIGHT_PERCENT = 25;
     private static final long RESET_NANOS = 100_000;
@@ -33,6 +37,24 @@ final class Coincidences {
                         it.group()));
             }
         }
+    }
+
+    /** A member restarts while it receives a snapshot, and its earlier replies arrive during the second attempt. */
+    static void restartTransfer(Dice dice, FaultPlan plan) {
+        int node = dice.between(1, plan.voters());
+        long timeoutNanos = plan.electionNanos();
+        plan.at(dice.between(1, plan.healNanos() / 3), FaultKind.KILL, null, node, 3 * timeoutNanos);
+        int chunks = dice.between(3, 5);
+        IntFunction<Trigger> stored = nth -> new Trigger(TriggerEvent.CHUNK_STORED, node, nth, 0);
+        for (int i = 0; i < STALE_FAULTS; i++) {
+            plan.on(stored.apply(1), FaultKind.STALE, null, timeoutNanos / 4);
+        }
+        plan.on(stored.apply(chunks), FaultKind.KILL, null, timeoutNanos / 4);
+        plan.on(
+                stored.apply(chunks + 1),
+                FaultKind.PARTITION,
+                PartitionShape.DEAF,
+                dice.between(2 * timeoutNanos, 6 * timeoutNanos));
     }
 
     static void addLostFiles(Dice dice, FaultPlan plan) {

@@ -51,6 +51,15 @@ record LastingFaults(Dice random, FaultPlan plan) {
                 plan.healNanos());
     }
 
+    /** The disk of the first leader fills up, and the voter that it prefers as its successor is broken too. */
+    void failHandover() {
+        long atNanos = random.between(1, 2 * plan.electionNanos());
+        Trigger elected = new Trigger(TriggerEvent.BECAME_LEADER, 0, 1, atNanos);
+        plan.on(elected, FaultKind.LOW_SPACE, null, plan.healNanos());
+        FaultKind kind = random.oneOf(FaultKind.LOSS, FaultKind.LOSS, FaultKind.STALL_DISK, FaultKind.SLOW_DISK);
+        plan.on(elected, kind, null, 1, plan.healNanos());
+    }
+
     private void flap(long fromNanos, FaultKind kind, PartitionShape shape, int node) {
         long periodNanos = random.between(plan.electionNanos(), 4 * plan.electionNanos());
         for (long atNanos = fromNanos; atNanos < plan.healNanos(); atNanos += periodNanos) {

@@ -46,6 +46,12 @@ public final class ScenarioGenerator {
     /** Of the degraded ones. These last twice as long, so that a slow leader that stays has to serve. */
     private static final int SLOW_LEADER_PERCENT = 8;
 
+    /** Of the other degraded ones that tolerate two broken voters. */
+    private static final int FAILED_HANDOVER_PERCENT = 30;
+
+    /** Of the triggered ones without a recipe, in which few other faults interfere. */
+    private static final int RESTARTED_TRANSFER_PERCENT = 40;
+
     /** The storm before the lasting faults takes this part of a run. */
     private static final int STORM_PART = 6;
 
@@ -263,6 +269,14 @@ public final class ScenarioGenerator {
         if (profile != Profile.DEGRADED && plan.allows(FaultKind.RESET)) {
             Coincidences.loseFramesInFlight(seed, plan.faults());
         }
+        Dice transfer = randomFor(Dice.Part.RESTARTED_TRANSFER);
+        if (profile == Profile.TRIGGERED && recipe == null && transfer.chance(RESTARTED_TRANSFER_PERCENT)) {
+            Coincidences.restartTransfer(transfer, plan);
+            // Even a small snapshot then has many chunks.
+            limits = new RecordDraft<>(limits)
+                    .set("chunkBytesMax", transfer.between(30, 100))
+                    .build();
+        }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
                 Scenario.FORMAT,
@@ -439,6 +453,9 @@ public final class ScenarioGenerator {
                 LastingFaults lasting = new LastingFaults(randomFor(Dice.Part.LASTING_FAULTS), plan);
                 if (hasSlowLeader()) {
                     lasting.slowDownLeader();
+                } else if (plan.voters() >= 5
+                        && randomFor(Dice.Part.FAILED_HANDOVER).chance(FAILED_HANDOVER_PERCENT)) {
+                    lasting.failHandover();
                 } else {
                     new TimedFaults(random, storm).add(random.between(0, 3), someKinds(random));
                     lasting.add(storm.healNanos());
