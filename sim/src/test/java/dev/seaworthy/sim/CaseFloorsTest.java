@@ -64,7 +64,7 @@ class CaseFloorsTest {
     /** How many of its cases a check must judge. */
     private static int floorPercent(Check check) {
         return switch (check) {
-            case CALL_SUCCEEDS -> 32;
+            case CALL_SUCCEEDS -> 34;
             case LEADER_ELECTED -> 70;
             case REPLICATION_PROGRESSES -> 65;
             case HEALTH_IS_TRUE -> 44;
@@ -83,7 +83,7 @@ class CaseFloorsTest {
             case MEMBER_CATCHES_UP -> 55;
             case OUTCOME_IS_REPORTED -> 100;
             case MEMBER_IS_RECORDED -> 45;
-            case VERSION_RISES -> 27;
+            case VERSION_RISES -> 35;
             case PRIORITY_IS_FOLLOWED -> 5;
             case LATENCY_IS_LOW -> 33;
         };

@@ -205,6 +205,9 @@ public final class CanaryScenarios {
                         plan.nodes(), kinds.size() == 1 && !isLong && hazards.allows(Hazards.Circumstance.MEMBERSHIP));
         if (kinds.contains(FaultKind.STALL_DATABASE) || kinds.contains(FaultKind.SLOW_DATABASE)) {
             server = new RecordDraft<>(server).set("application.durable", true).build();
+        } else if (isLong) {
+            // These runs are about leaders. The short ones have timers, events and versions under the same faults.
+            server = new RecordDraft<>(server).set("application", null).build();
         }
         if (kinds.size() == 1) {
             Runbooks.addRepair(dice, plan, plain);

@@ -45,6 +45,9 @@ public final class GroupScenarioGenerator {
     /** Long enough for a request to the catalog to time out. */
     private static final int OUTAGE_TIMEOUTS = 13;
 
+    /** The other runs have ordinary calls in place of floods, which are costly, and excuse the calls of their group. */
+    private static final int FLOODS_PERCENT = 55;
+
     private static final int DEGRADED_PERCENT = 25;
     private static final int SUBSCRIBERS_PERCENT = 30;
     private static final int RESTART_PERCENT = 15;
@@ -146,6 +149,8 @@ public final class GroupScenarioGenerator {
             degrade(end(), durable);
         } else if (last.percent(RESTART_PERCENT)) {
             restartAll(last.percent(50) ? end() : last.between(0, end()));
+        } else if (founders < hosts) {
+            cutOneWay();
         }
         boolean runsStore = profile.startsWith(IN_MIXTURE) || profile.equals(Profile.GROUPS.word());
         // With three hosts, a recovery never has to choose between survivors.
@@ -194,8 +199,10 @@ public final class GroupScenarioGenerator {
     private Scenario scenario(String profile, boolean durable, long restNanos) {
         List<Fault> faults = new ArrayList<>();
         List<HostStep> others = new ArrayList<>();
+        boolean floods = new Dice(new KeyedRandom(seed), Dice.Part.FLOODS).chance(FLOODS_PERCENT);
         for (Planned it : steps) {
-            if (it.kind() instanceof Kind kind) {
+            if (it.kind() instanceof Kind drawn) {
+                Kind kind = !floods && (drawn == Kind.FLOOD || drawn == Kind.SLOW_GROUP) ? Kind.CALLS : drawn;
                 others.add(new HostStep(it.atNanos(), kind, it.host(), it.groupId(), it.forNanos(), it.choice()));
             } else {
                 faults.add(fault(faults.size() + 1, it));
@@ -352,6 +359,19 @@ public final class GroupScenarioGenerator {
             add(asked.atNanos() + draws.between(0, timeoutNanos), Kind.CALLS, asked.groupId());
         }
         return end();
+    }
+
+    /** The newest host misses one direction of its links while all groups are quiet, and no call follows. */
+    private void cutOneWay() {
+        Dice dice = new Dice(new KeyedRandom(seed), Dice.Part.ONE_WAY_FAULT);
+        steps.add(new Planned(2 * timeoutNanos, Kind.ADD_HOST, 1, 1, 0, 0));
+        steps.add(new Planned(
+                end() + PAUSE_TIMEOUTS * timeoutNanos,
+                dice.oneOf(PartitionShape.DEAF, PartitionShape.DEAF, PartitionShape.MUTE),
+                hosts,
+                1,
+                dice.between(timeoutNanos, 3 * timeoutNanos),
+                0));
     }
 
     private void restartAll(long fromNanos) {
