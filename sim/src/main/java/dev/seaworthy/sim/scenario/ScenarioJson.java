@@ -115,6 +115,7 @@ public final class ScenarioJson {
                     || type == Integer.class
                     || type == Long.class
                     || type == Boolean.class
+                    || isListOf(Variation.class, annotated.getType())
                     || isListOf(RequestFeature.class, annotated.getType())
                     || isListOf(ClientStep.class, annotated.getType());
         }
