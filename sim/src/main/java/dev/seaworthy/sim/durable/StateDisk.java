@@ -29,7 +29,7 @@ final class StateDisk implements StateDirectory.Syncer {
         /** As after an abandoned transfer, whose files had the names of the database's own, but other sizes. */
         State withLeftovers(DrawSequence draws) {
             FileImage files = live.under(live.has(INCOMING) ? INCOMING : CURRENT);
-            return withLive(live.with(INCOMING, files.resized(draws.below(300)).with("stray/", files)));
+            return withLive(live.with(INCOMING, files.resized(draws.below(300)).with("stray/", FileImage.EMPTY)));
         }
 
         State afterPowerFailure(DrawSequence draws) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Draws the runs in which availability is judged strictly: the queues and windows of production, fast disks and links,
@@ -205,11 +206,12 @@ public final class CanaryScenarios {
                         plan.nodes(), kinds.size() == 1 && !isLong && hazards.allows(Hazards.Circumstance.MEMBERSHIP));
         if (kinds.contains(FaultKind.STALL_DATABASE) || kinds.contains(FaultKind.SLOW_DATABASE)) {
             server = new RecordDraft<>(server).set("application.durable", true).build();
-        } else if (isLong) {
-            // These runs are about leaders. The short ones have timers, events and versions under the same faults.
-            server = new RecordDraft<>(server).set("application", null).build();
         }
-        if (kinds.size() == 1) {
+        if (isLong) {
+            // The member stays broken, so no upgrade could be judged. The short runs have upgrades and repairs.
+            List<Integer> all = IntStream.rangeClosed(1, plan.nodes()).boxed().toList();
+            server = new RecordDraft<>(server).set("application.oldNodes", all).build();
+        } else if (kinds.size() == 1) {
             Runbooks.addRepair(dice, plan, plain);
         }
         Coincidences.aimAtCalls(dice, plan, /* withFaults= */ false);

@@ -46,7 +46,7 @@ public final class GroupScenarioGenerator {
     private static final int OUTAGE_TIMEOUTS = 13;
 
     /** The other runs have ordinary calls in place of floods, which are costly, and excuse the calls of their group. */
-    private static final int FLOODS_PERCENT = 55;
+    private static final int FLOODS_PERCENT = 50;
 
     private static final int DEGRADED_PERCENT = 25;
     private static final int SUBSCRIBERS_PERCENT = 30;
