@@ -21,7 +21,7 @@ class DurableStoreRunTest {
     private static final Portfolio DURABLE = new Portfolio(0, Profile.DURABLE, Hazards.ALL);
 
     /** A checkpoint is replaced during its transfer in only about one of 200 seeds. */
-    private static final long REPLACES_A_CHECKPOINT = 49;
+    private static final long REPLACES_A_CHECKPOINT = 269;
 
     /** A receiver stalls in few seeds. */
     private static final long STALLS_A_RECEIVER = 29;

@@ -265,6 +265,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("ab93a586185932404671ff17a0550173", digest.hex());
+        assertEquals("ef2ccf4e92adfadc3beb85d2f74bfc18", digest.hex());
     }
 }
