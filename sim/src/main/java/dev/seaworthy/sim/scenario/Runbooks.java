@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Capabilities;
+import java.util.List;
 
 /** Draws the procedures of the manual that the operator follows. */
 final class Runbooks {
@@ -18,6 +19,22 @@ final class Runbooks {
             plan.addAction(dice.between(1, plan.healNanos() / 2), ActionKind.ROLLING_RESTART, Manner.PATIENT);
         }
         return plan.actions().size() > before;
+    }
+
+    /** Restarts machines of an older release with the newest, one after the other; some not before the heal. */
+    static void addUpgrades(Dice dice, FaultPlan plan, List<MachineSpec> machines) {
+        if (machines.get(0).capabilities() == Capabilities.ALL) {
+            return;
+        }
+        int first = dice.between(1, machines.size());
+        long atNanos = dice.between(1, plan.healNanos() / 2);
+        for (int i = 0; i < machines.size(); i++) {
+            long node = (first - 1L + i) % machines.size() + 1;
+            if (dice.chance(85) && atNanos < plan.healNanos()) {
+                plan.at(atNanos, FaultKind.UPGRADE, null, node, dice.logUniform(1_000_000, plan.electionNanos()));
+            }
+            atNanos += dice.logUniform(plan.electionTimeoutMinNanos(), plan.electionNanos() * 6);
+        }
     }
 
     /** For a run with servers. Afterwards the operator adds voters to the new cluster. */

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
@@ -257,7 +256,7 @@ public final class ScenarioGenerator {
                 profile != Profile.SLOW && Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan);
         // The operator does not get far while a member stays broken.
         if (!restartsAll || profile == Profile.DEGRADED) {
-            addUpgrades(plan, machines);
+            Runbooks.addUpgrades(randomFor(Dice.Part.UPGRADES), plan, machines);
         }
         SilentFaults silent = new SilentFaults(seed, plan.electionNanos());
         if (profile != Profile.DEGRADED) {
@@ -467,23 +466,6 @@ public final class ScenarioGenerator {
             case OVERLAP -> Overlaps.addTo(plan, seed);
             case CALM, CORPUS, DURABLE, GROUPS, CANARY ->
                 throw new IllegalStateException(profile + " has no faults of its own");
-        }
-    }
-
-    /** Restarts machines of an older release with the newest, one after the other; some not before the heal. */
-    private void addUpgrades(FaultPlan plan, List<MachineSpec> machines) {
-        if (machines.get(0).capabilities() == Capabilities.ALL) {
-            return;
-        }
-        Dice random = randomFor(Dice.Part.UPGRADES);
-        int first = random.between(1, machines.size());
-        long atNanos = random.between(1, plan.healNanos() / 2);
-        for (int i = 0; i < machines.size(); i++) {
-            long node = (first - 1L + i) % machines.size() + 1;
-            if (random.chance(85) && atNanos < plan.healNanos()) {
-                plan.at(atNanos, FaultKind.UPGRADE, null, node, random.logUniform(1_000_000, plan.electionNanos()));
-            }
-            atNanos += random.logUniform(plan.electionTimeoutMinNanos(), plan.electionNanos() * 6);
         }
     }
 
