@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Draws the runs in which availability is judged strictly: the queues and windows of production, fast disks and links,
@@ -206,7 +207,11 @@ public final class CanaryScenarios {
         if (kinds.contains(FaultKind.STALL_DATABASE) || kinds.contains(FaultKind.SLOW_DATABASE)) {
             server = new RecordDraft<>(server).set("application.durable", true).build();
         }
-        if (kinds.size() == 1) {
+        if (isLong) {
+            // The member stays broken, so no upgrade could be judged. The short runs have upgrades and repairs.
+            List<Integer> all = IntStream.rangeClosed(1, plan.nodes()).boxed().toList();
+            server = new RecordDraft<>(server).set("application.oldNodes", all).build();
+        } else if (kinds.size() == 1) {
             Runbooks.addRepair(dice, plan, plain);
         }
         Coincidences.aimAtCalls(dice, plan, /* withFaults= */ false);

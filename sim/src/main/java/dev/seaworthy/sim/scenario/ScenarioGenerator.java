@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
@@ -45,6 +44,12 @@ public final class ScenarioGenerator {
 
     /** Of the degraded ones. These last twice as long, so that a slow leader that stays has to serve. */
     private static final int SLOW_LEADER_PERCENT = 8;
+
+    /** Of the other degraded ones that tolerate two broken voters. */
+    private static final int FAILED_HANDOVER_PERCENT = 30;
+
+    /** Of the triggered ones without a recipe, in which few other faults interfere. */
+    private static final int RESTARTED_TRANSFER_PERCENT = 40;
 
     /** The storm before the lasting faults takes this part of a run. */
     private static final int STORM_PART = 6;
@@ -251,7 +256,7 @@ public final class ScenarioGenerator {
                 profile != Profile.SLOW && Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan);
         // The operator does not get far while a member stays broken.
         if (!restartsAll || profile == Profile.DEGRADED) {
-            addUpgrades(plan, machines);
+            Runbooks.addUpgrades(randomFor(Dice.Part.UPGRADES), plan, machines);
         }
         SilentFaults silent = new SilentFaults(seed, plan.electionNanos());
         if (profile != Profile.DEGRADED) {
@@ -262,6 +267,14 @@ public final class ScenarioGenerator {
         }
         if (profile != Profile.DEGRADED && plan.allows(FaultKind.RESET)) {
             Coincidences.loseFramesInFlight(seed, plan.faults());
+        }
+        Dice transfer = randomFor(Dice.Part.RESTARTED_TRANSFER);
+        if (profile == Profile.TRIGGERED && recipe == null && transfer.chance(RESTARTED_TRANSFER_PERCENT)) {
+            Coincidences.restartTransfer(transfer, plan);
+            // Even a small snapshot then has many chunks.
+            limits = new RecordDraft<>(limits)
+                    .set("chunkBytesMax", transfer.between(30, 100))
+                    .build();
         }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
@@ -439,6 +452,9 @@ public final class ScenarioGenerator {
                 LastingFaults lasting = new LastingFaults(randomFor(Dice.Part.LASTING_FAULTS), plan);
                 if (hasSlowLeader()) {
                     lasting.slowDownLeader();
+                } else if (plan.voters() >= 5
+                        && randomFor(Dice.Part.FAILED_HANDOVER).chance(FAILED_HANDOVER_PERCENT)) {
+                    lasting.failHandover();
                 } else {
                     new TimedFaults(random, storm).add(random.between(0, 3), someKinds(random));
                     lasting.add(storm.healNanos());
@@ -450,23 +466,6 @@ public final class ScenarioGenerator {
             case OVERLAP -> Overlaps.addTo(plan, seed);
             case CALM, CORPUS, DURABLE, GROUPS, CANARY ->
                 throw new IllegalStateException(profile + " has no faults of its own");
-        }
-    }
-
-    /** Restarts machines of an older release with the newest, one after the other; some not before the heal. */
-    private void addUpgrades(FaultPlan plan, List<MachineSpec> machines) {
-        if (machines.get(0).capabilities() == Capabilities.ALL) {
-            return;
-        }
-        Dice random = randomFor(Dice.Part.UPGRADES);
-        int first = random.between(1, machines.size());
-        long atNanos = random.between(1, plan.healNanos() / 2);
-        for (int i = 0; i < machines.size(); i++) {
-            long node = (first - 1L + i) % machines.size() + 1;
-            if (random.chance(85) && atNanos < plan.healNanos()) {
-                plan.at(atNanos, FaultKind.UPGRADE, null, node, random.logUniform(1_000_000, plan.electionNanos()));
-            }
-            atNanos += random.logUniform(plan.electionTimeoutMinNanos(), plan.electionNanos() * 6);
         }
     }
 
