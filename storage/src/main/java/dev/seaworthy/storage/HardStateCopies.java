@@ -17,7 +17,7 @@ public final class HardStateCopies {
 
     private final SlotStore slots;
     private HardStateRecord newest;
-    /** An unreadable copy comes first, so that an interrupted save cannot take the only readable one. */
+    /** An older or unreadable copy comes first, so that an interrupted save cannot take the newest state. */
     private Slot[] order;
 
     private HardStateCopies(SlotStore slots, HardStateRecord newest, Slot[] order) {
@@ -39,7 +39,7 @@ public final class HardStateCopies {
         if (newest == null) {
             throw new AmnesiaException("neither copy of the hard state (term and vote) can be read");
         }
-        return new HardStateCopies(slots, newest, newest(null, b) == null ? B_FIRST : A_FIRST);
+        return new HardStateCopies(slots, newest, newest.equals(newest(null, b)) ? A_FIRST : B_FIRST);
     }
 
     /**

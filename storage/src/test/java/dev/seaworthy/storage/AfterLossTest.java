@@ -176,6 +176,18 @@ class AfterLossTest {
         }
     }
 
+    @Test
+    void olderCopyOfTheHardStateIsOverwrittenFirst() {
+        for (Slot stale : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
+            byte[] older = slots.read(stale);
+            HardStateCopies.read(slots).save(STATE);
+            slots.write(stale, older);
+            slots.steps().clear();
+            assertEquals(STATE, DurableLogStore.open(store(), slots).restored().hardState());
+            assertEquals("write " + stale.fileName(), slots.steps().get(0));
+        }
+    }
+
     private static EntryId lastOf(Restored restored) {
         LogEntry last = restored.entries().get(restored.entries().size() - 1);
         return new EntryId(last.term(), last.index());
