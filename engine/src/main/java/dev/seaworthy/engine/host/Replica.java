@@ -116,7 +116,7 @@ public final class Replica {
         leadership = new LeadershipEvents(core);
         core.reportProbesTo(ports.observer()::onProbe);
         CatchUpReads catchUp = new CatchUpReads(ports, outbox, core, logReads);
-        changes = new RequestedChanges(core, ports.observer(), waiting.changes());
+        changes = new RequestedChanges(core, ports.observer(), waiting.changes(), conditions);
         parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
         applyLoop = new ApplyLoop(options, ports, core, parts);
