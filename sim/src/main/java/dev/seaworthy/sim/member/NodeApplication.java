@@ -260,7 +260,8 @@ final class NodeApplication implements NodeHost {
 
     @Override
     public boolean has(Variation variation) {
-        return world.scenario().replica().has(variation);
+        return world.scenario().replica().has(variation)
+                && !(variation == Variation.FULL_BATCHES && cluster.service.needsFullBatches());
     }
 
     @Override

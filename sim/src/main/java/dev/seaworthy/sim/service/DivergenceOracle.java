@@ -203,7 +203,8 @@ public final class DivergenceOracle {
 
         @Override
         public long version() {
-            return real.version() + (real.version() != 0 && hasOtherVersion() ? 1 : 0);
+            // Not the next version, which the other nodes may reach.
+            return real.version() != 0 && hasOtherVersion() ? ~real.version() : real.version();
         }
 
         private boolean hasOtherVersion() {

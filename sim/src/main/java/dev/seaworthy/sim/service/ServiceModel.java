@@ -143,7 +143,9 @@ public final class ServiceModel {
 
     /** Whether a database needs production's batches for that capacity, because its jobs are slow. */
     public boolean needsFullBatches() {
-        return isStrict && DATABASE_JOBS_MIN * world.scenario().disk().readMeanNanos() > world.timeoutNanos();
+        return isStrict
+                && (DATABASE_JOBS_MIN * world.scenario().disk().readMeanNanos() > world.timeoutNanos()
+                        || world.scenario().faults().stream().anyMatch(it -> it.kind() == FaultKind.SLOW_DATABASE));
     }
 
     public ServiceMonitor monitor() {
