@@ -253,7 +253,7 @@ class ExtremeArgumentsTest {
                     EXTREME_STEPS.incrementAndGet();
                     shares.add(new long[100]);
                 }
-                return shares.size() + 100 / (parts + 1);
+                return (long) shares.size() + 100 / (parts + 1);
             }
         };
     }

@@ -120,7 +120,7 @@ class CodeCheckConstantTest {
                 new Limited() {
                     @Override
                     public long limit() {
-                        return AfterStatements.MAX
+                        return (long) AfterStatements.MAX
                                 + AfterStatements.AFTER_UNUSED_RESULT
                                 + AfterStatements.AFTER_ARRAY
                                 + AfterStatements.AFTER_LOOP;
@@ -129,13 +129,13 @@ class CodeCheckConstantTest {
                 new Limited() {
                     @Override
                     public long limit() {
-                        return Computed.BY_LOGGING_METHOD + Computed.BESIDE_ARGUMENT + Computed.BESIDE_COMPONENT;
+                        return (long) Computed.BY_LOGGING_METHOD + Computed.BESIDE_ARGUMENT + Computed.BESIDE_COMPONENT;
                     }
                 },
                 new Limited() {
                     @Override
                     public long limit() {
-                        return Labeled.ONLY.name().length() + Size.SMALL.max;
+                        return (long) Labeled.ONLY.name().length() + Size.SMALL.max;
                     }
                 });
     }
