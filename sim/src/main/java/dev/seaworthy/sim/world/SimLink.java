@@ -76,8 +76,10 @@ public final class SimLink {
     public static int transmit(World world, int from, int to, Transmission sent, Receiver receiver) {
         SimNetwork network = world.network();
         int copies = network.route(world.now(), from, to, sent.identity(), sent.bytes(), sent.rare());
-        world.disturbances().busyUntil(from, network.lastInOrderNanos(from, to));
-        world.disturbances().busyUntil(to, network.lastInOrderNanos(from, to));
+        // A lull ends a bandwidth limit early, but its link stays busy with the frames that it has taken.
+        long busyNanos = Math.max(network.lastInOrderNanos(from, to), network.writableNanos(from, to));
+        world.disturbances().busyUntil(from, busyNanos);
+        world.disturbances().busyUntil(to, busyNanos);
         int connection = network.connection(from, to);
         for (int i = 0; i < copies; i++) {
             boolean damaged = network.isDamaged(i);
