@@ -388,8 +388,10 @@ public final class ServiceModel {
     }
 
     private boolean hasCaughtUp(int node, int leader) {
+        // Until the second check, all that is due is the snapshot from which a restored group begins.
+        long index = dueIndex > 0 ? dueIndex : replicas.oracles().ghost().logs().base(leader);
         return !replicas.isRecovering(node)
-                && (monitor.leaderOf(node) == leader && monitor.appliedIndex(node) >= dueIndex
+                && (monitor.leaderOf(node) == leader && monitor.appliedIndex(node) >= index
                         || hasHadTimeToCatchUp(node, leader));
     }
 
