@@ -32,6 +32,7 @@ import org.slf4j.MDC;
  * implements only interfaces of the JDK, so that a copy in a class loader with other production code can be called.
  * Thread safe.
  */
+@SuppressWarnings("overloads") // the two andThen are never called
 public final class Sweeps implements LongConsumer, BiFunction<String, Consumer<Throwable>, ScenarioVerdict> {
     /** What a class loader with other production code must define, beside the simulator. */
     public static final List<String> PACKAGES =
