@@ -164,6 +164,21 @@ tests:
           - {labels: '{alertname="SeaworthyMemberUnreachable",cluster="m",peer="3"}', value: 1}
           - {labels: '{alertname="SeaworthyMemberUnreachable",cluster="h"}', value: 1}
 
+  - name: damage that is found at the start, and later
+    interval: 10m
+    input_series:
+      - {series: 'seaworthy_durable_damaged_total{job="seaworthy",instance="a"}', values: 1x12}
+      - {series: 'seaworthy_durable_damaged_total{job="seaworthy",instance="b"}', values: 0x9 1x3}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyDatabaseDamaged",instance="a"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 110m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyDatabaseDamaged",instance="b"}', value: 1}
+
   - name: the first failure of a timer and a later one, but no failure of a client's call
     interval: 1m
     input_series:

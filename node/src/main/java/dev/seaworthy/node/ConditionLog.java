@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import org.slf4j.Logger;
@@ -8,7 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs the stalls, divergences and rollbacks of one replica.
+ * Logs the stalls, divergences, damaged snapshots and rollbacks of one replica.
  *
  * @param name begins every message, such as "node 3"
  */
@@ -32,6 +33,14 @@ record ConditionLog(String name) implements ReplicaObserver {
     public void onDivergence(Divergence divergence) {
         LOG.atLevel(divergence.isOfState() ? Level.ERROR : Level.WARN)
                 .log("{}: replicas have diverged: {}: {}", name, divergence.describe(), divergence.remedy());
+    }
+
+    @Override
+    public void onSnapshotDamaged(SnapshotMeta snapshot) {
+        LOG.error(
+                "{}: its snapshot of entry {} is damaged. It writes another one from memory. Check the disk",
+                name,
+                snapshot.last().index());
     }
 
     @Override

@@ -202,6 +202,12 @@ final class NodeObserver implements ReplicaObserver {
     }
 
     @Override
+    public void onSnapshotDamaged(SnapshotMeta snapshot) {
+        conditions.onSnapshotDamaged(snapshot);
+        next.onSnapshotDamaged(snapshot);
+    }
+
+    @Override
     public void onRollback(String evidence) {
         conditions.onRollback(evidence);
         next.onRollback(evidence);

@@ -1,12 +1,13 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.engine.machine.DataCorruption;
 import java.nio.file.Path;
 
 /**
  * The files of a store are not as they were written: acknowledged data may be lost. Nothing was changed, so all
  * evidence is preserved.
  */
-public final class DamagedStoreException extends StoreException {
+public final class DamagedStoreException extends StoreException implements DataCorruption {
     private static final long serialVersionUID = 1L;
 
     /** The offset of damage that concerns a file as a whole. */
@@ -26,7 +27,7 @@ public final class DamagedStoreException extends StoreException {
      */
     public DamagedStoreException(Path file, long offset, String reason, Throwable cause) {
         super(
-                file + (offset == WHOLE_FILE ? " " : " is damaged at byte " + offset + ": ") + reason
+                describe(file, offset, reason)
                         + ". Nothing was repaired, because that drops data silently. What this replica promised may be"
                         + " lost: keep a copy of the directory, remove the member from the cluster, wipe the directory"
                         + " and let it join again as a new one" + IF_LAST_COPY,
@@ -34,6 +35,15 @@ public final class DamagedStoreException extends StoreException {
         this.file = file;
         this.offset = offset;
         this.reason = reason;
+    }
+
+    @Override
+    public String evidence() {
+        return describe(file, offset, reason);
+    }
+
+    private static String describe(Path file, long offset, String reason) {
+        return file + (offset == WHOLE_FILE ? " " : " is damaged at byte " + offset + ": ") + reason;
     }
 
     /** The damaged file; null after deserialization. */

@@ -449,6 +449,9 @@ public final class LevelDbStore implements OrderedStore {
             throw new StoreException("the store in " + directory + " is closed");
         }
         if (failed) {
+            if (guard.failure() instanceof DamagedStoreException damage) {
+                throw damage;
+            }
             throw new StoreException(
                     "the store in " + directory + " is not used any more because a write failed: close it, look at the"
                             + " disk, and open it again");

@@ -138,6 +138,15 @@ public final class SnapshotArchive implements AutoCloseable {
         return new SnapshotReader(blobs, snapshot).readChunk(offset, bytes);
     }
 
+    /** Like {@link #read}, but only verifies the piece, and the manifest with the first one. */
+    public void verifyPart(SnapshotMeta snapshot, long offset, int bytes) {
+        SnapshotReader reader = new SnapshotReader(blobs, snapshot);
+        if (offset == 0) {
+            reader.verifyManifest();
+        }
+        byte[] unused = reader.readChunk(offset, bytes);
+    }
+
     /**
      * Opens the content of a durable snapshot. All of it is read and verified before this method returns, and each
      * chunk is verified again when it is read from the stream: damage that occurs in between is reported as an

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -132,6 +134,25 @@ class OnDiskTest {
         assertFails("halted", () -> box.command(tx -> assertThrows(StoreException.class, () -> tx.get(TEXTS, "key3"))));
         Path copy = checkpoint();
         assertFails("checksum mismatch", () -> database.verifyCheckpoint(copy));
+        assertTrue(DataCorruption.in(assertThrows(IOException.class, () -> database.verifyCheckpoint(copy)))
+                .isPresent());
+        assertTrue(DataCorruption.in(assertThrows(StoreException.class, this::scrub))
+                .isPresent());
+    }
+
+    @Test
+    void scrubReadsAMegabyteAtATime() throws Exception {
+        fill(7);
+        assertEquals(8, scrub());
+    }
+
+    /** Returns the number of parts. */
+    private int scrub() throws Exception {
+        int parts = 0;
+        for (Optional<byte[]> next = database.scrub(new byte[0]); next.isPresent(); next = database.scrub(next.get())) {
+            parts++;
+        }
+        return parts;
     }
 
     @Test

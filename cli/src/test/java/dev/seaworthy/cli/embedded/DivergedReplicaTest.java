@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.etcd.AlarmMember;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -185,6 +187,55 @@ class DivergedReplicaTest {
             faultyId = 0;
             cluster.move(7, List.of(1L, 2L));
             cluster.move(7, List.of(1L, 2L, 3L));
+            await(() -> cluster.run("status", home).code() == 0);
+        }
+    }
+
+    @Test
+    void newMemberThatReplaysDifferentlyGetsASnapshotBeforeItVotes() throws Exception {
+        faultyId = 4;
+        try (EmbeddedCluster cluster = start(this::counter)) {
+            propose(cluster.server(1), "add");
+
+            RaftServer added = cluster.addMember();
+
+            await(() -> added.members().join().stream().noneMatch(it -> it.learner()));
+            assertEquals(1, read(added));
+            await(() -> corruptMembers(added).isEmpty());
+        }
+    }
+
+    @Test
+    void moveToHostsThatReplayDifferentlyKeepsTheState() throws Exception {
+        final class Counter extends LevelDbCounter {
+            private final long host;
+
+            Counter(long host, Path directory) throws IOException {
+                super(directory);
+                this.host = host;
+            }
+
+            @Override
+            public byte[] apply(CommandContext context, byte[] command) {
+                value += host == 1 ? 0 : 100;
+                return super.apply(context, command);
+            }
+
+            @Override
+            public OptionalLong stateDigest() {
+                return OptionalLong.of(value);
+            }
+        }
+        try (GroupCluster cluster = new GroupCluster(
+                home,
+                3,
+                (id, server) -> server.durableStateMachines(group -> directory -> new Counter(id, directory)))) {
+            cluster.client.createGroup(7, List.of(1L)).join();
+            cluster.execute(7, "add");
+
+            cluster.move(7, List.of(2L, 3L));
+
+            assertEquals(1, cluster.read(7));
             await(() -> cluster.run("status", home).code() == 0);
         }
     }

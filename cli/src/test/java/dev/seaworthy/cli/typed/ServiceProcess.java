@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /**
  * A member or a host with a typed service, which runs until its input ends. It uses only the API of 0.5.0. The
  * arguments are the {@link Kind}, a class with the field {@code SERVICE}, the directory, the node id, the addresses of
- * all peers, and the client address.
+ * all peers, the client address, and whether it joins a running cluster.
  */
 public final class ServiceProcess {
     /** Where the service runs, and keeps its tables. */
@@ -50,7 +50,7 @@ public final class ServiceProcess {
                 .members(args[4])
                 .clientAddress(args[5])
                 .haltListener(ServiceProcess::exit);
-        if (id > FOUNDERS) {
+        if (Boolean.parseBoolean(args[6])) {
             builder.join();
         }
         return (kind == Kind.MEMBER_ON_DISK
@@ -65,6 +65,9 @@ public final class ServiceProcess {
                 .nodeId(Long.parseLong(args[3]))
                 .hosts(args[4])
                 .clientAddress(args[5]);
+        if (Boolean.parseBoolean(args[6])) {
+            builder.join();
+        }
         return (kind == Kind.HOST_ON_DISK
                         ? builder.durableStateMachines(group -> service.onDisk())
                         : builder.stateMachines(group -> service.inMemory()))

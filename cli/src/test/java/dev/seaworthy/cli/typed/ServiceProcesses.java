@@ -13,6 +13,7 @@ import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Three {@link ServiceProcess}es, and a fourth that may join them. Hosts run one group. Not thread-safe. */
 public final class ServiceProcesses implements AutoCloseable {
@@ -54,6 +57,11 @@ public final class ServiceProcesses implements AutoCloseable {
     private final ServiceProcess.Kind kind;
     private final List<HostPort> addresses;
     private final Map<Integer, Process> processes = new TreeMap<>();
+
+    /** The node ids of the processes that were replaced, by the numbers of their machines. */
+    private final Map<Integer, Integer> replaced = new TreeMap<>();
+
+    private final Map<Integer, StateMachineHandle> ofReplicas = new TreeMap<>();
     private final List<Runnable> closeClients = new ArrayList<>();
 
     public ServiceProcesses(Path home, ServiceProcess.Kind kind) throws IOException {
@@ -91,7 +99,7 @@ public final class ServiceProcesses implements AutoCloseable {
     /** Starts a process, without waiting. */
     public void start(int id, Code code) throws IOException {
         String peers = IntStream.rangeClosed(1, Math.max(id, ServiceProcess.FOUNDERS))
-                .mapToObj(it -> it + "=" + peerAddress(it))
+                .mapToObj(it -> replaced.getOrDefault(it, it) + "=" + peerAddress(it))
                 .collect(Collectors.joining(","));
         processes.put(
                 id,
@@ -104,14 +112,66 @@ public final class ServiceProcesses implements AutoCloseable {
                                 ServiceProcess.class.getName(),
                                 kind.name(),
                                 code.rules().getName(),
-                                home.resolve("data-" + id).toString(),
-                                Integer.toString(id),
+                                directory(id).toString(),
+                                Integer.toString(replaced.getOrDefault(id, id)),
                                 peers,
-                                clientAddress(id).toString())
+                                clientAddress(id).toString(),
+                                Boolean.toString(id > ServiceProcess.FOUNDERS || replaced.containsKey(id)))
                         .redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(logFile(id).toFile()))
                         .start());
+    }
+
+    public Path directory(int id) {
+        return home.resolve("data-" + id);
+    }
+
+    public boolean isRunning(int id) {
+        return processes.get(id).isAlive();
+    }
+
+    /** Replaces one of the first three, which has ended, as the manual says for a lost disk. */
+    public void replace(int id, Code code) throws IOException {
+        Directories.delete(directory(id));
+        String peer = "--peer=" + peerAddress(id);
+        if (kind.isHost()) {
+            run("member", "remove", Integer.toString(id), "--group=0");
+            replaced.put(id, id);
+            start(id, code);
+            run("member", "add", "--group=0", "--host=" + id, peer);
+            move("1,2,3");
+        } else {
+            run("member", "remove", Integer.toString(replaced.getOrDefault(id, id)));
+            replaced.put(
+                    id, run("member", "add", peer, "--json").json().get("node").asInt());
+            start(id, code);
+        }
+    }
+
+    /** Moves the group of the hosts, and waits for that. */
+    public void move(String hosts) {
+        run("group", "move", Long.toString(GROUP), "--hosts=" + hosts);
+        while (run("group", "list", "--json").json().at("/groups/0/moving").asBoolean()) {
+            LockSupport.parkNanos(50_000_000);
+        }
+    }
+
+    /** Lets all replicas take a snapshot. */
+    public void takeSnapshots() {
+        if (kind.isHost()) {
+            run("snapshot", "take", "--group=" + GROUP);
+        } else {
+            run("snapshot", "take");
+        }
+    }
+
+    private Shell.Outcome run(String... words) {
+        return Shell.run(Stream.concat(
+                                Stream.of(words),
+                                Stream.of(endpointsOption(), "--timeout=" + TIMEOUT.toSeconds() + "s"))
+                        .toArray(String[]::new))
+                .expect(0);
     }
 
     /** Stops a process in order. */
@@ -142,6 +202,11 @@ public final class ServiceProcesses implements AutoCloseable {
                 assertFalse(processes.get(id).waitFor(50, TimeUnit.MILLISECONDS), log(id));
             }
         }
+    }
+
+    /** Whether {@code seaworthy status} finds no problem. */
+    public boolean isHealthy() {
+        return isHealthy(status());
     }
 
     private static boolean isHealthy(Shell.Outcome status) {
@@ -183,7 +248,7 @@ public final class ServiceProcesses implements AutoCloseable {
 
     /** A client whose queries read the tables of this replica, once that has reached a position. */
     public <S> S replica(int id, Class<S> type, long position) {
-        ServiceClient<S> client = ServiceClient.of(type, connect(List.of(id)));
+        ServiceClient<S> client = ServiceClient.of(type, ofReplicas.computeIfAbsent(id, it -> connect(List.of(id))));
         client.advanceTo(position);
         return client.nearest().blocking();
     }

@@ -293,7 +293,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 stuck.timedOut = true;
                 timedOutTimer = stuck.timer == null ? timedOutTimer : stuck.timer;
             } else if (result.failure() != null) {
-                host.replica().stateMachineFailed("the state could not be read for a call: " + result.failure());
+                onReadFailure(result.failure());
             } else if (count == 0) {
                 host.probe(EvaluationProbe.MEMORY_EXHAUSTED);
                 postpone();
@@ -306,6 +306,13 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             }
             if (appender.isBlocked()) {
                 postpone();
+            }
+        }
+
+        /** If the database is replaced, the calls wait until another replica leads, and are refused then. */
+        private void onReadFailure(Throwable cause) {
+            if (!host.onReadFailure(cause)) {
+                host.replica().stateMachineFailed("the state could not be read for a call: " + cause);
             }
         }
 

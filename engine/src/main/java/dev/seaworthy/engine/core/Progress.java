@@ -19,6 +19,7 @@ final class Progress {
     private static final int PROBE = 0;
     private static final int REPLICATE = 1;
     private static final int SNAPSHOT = 2;
+    private static final int AWAIT_SNAPSHOT = 3;
 
     private final Member member;
     private int mode = PROBE;
@@ -106,6 +107,11 @@ final class Progress {
         return mode == SNAPSHOT;
     }
 
+    /** Whether it gets nothing but heartbeats until the leader has a snapshot with the entry at nextIndex. */
+    boolean awaitsSnapshot() {
+        return mode == AWAIT_SNAPSHOT;
+    }
+
     /** The snapshot being sent to the member; null if there is none. */
     SnapshotMeta snapshot() {
         return snapshot;
@@ -155,7 +161,7 @@ final class Progress {
     boolean isCaughtUp(long lastIndex, long nowNanos, long roundMaxNanos) {
         // The current round must not have taken too long already.
         boolean hasShortRounds = caughtUp && (matchIndex >= lastIndex || nowNanos - catchUpSinceNanos <= roundMaxNanos);
-        return hasRecovered() && (hasShortRounds || commitLag.isAtMost(roundMaxNanos, nowNanos));
+        return hasRecovered() && !awaitsSnapshot() && (hasShortRounds || commitLag.isAtMost(roundMaxNanos, nowNanos));
     }
 
     /** Whether a reply comes from an earlier incarnation than the member's current one. */
@@ -313,6 +319,12 @@ final class Progress {
         snapshot = null;
         inflight.clear();
         nextIndex = Math.max(index, matchIndex + 1);
+    }
+
+    /** See {@link #awaitsSnapshot}. The entry at this index must not have been sent yet. */
+    void awaitSnapshot(long index) {
+        backUpTo(index);
+        mode = AWAIT_SNAPSHOT;
     }
 
     /** Switches to sending this snapshot, because the member needs compacted entries. */

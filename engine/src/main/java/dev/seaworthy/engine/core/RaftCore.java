@@ -20,7 +20,7 @@ public final class RaftCore {
     final CoreState state;
     private final Transitions transitions;
     final Elections elections;
-    private final Replication replication;
+    final Replication replication;
     private final Commitment commitment;
     private final Membership membership;
     final Snapshots snapshots;

@@ -112,6 +112,20 @@ final class Replication {
         commitment.confirmReads(leader);
     }
 
+    /** See {@link SnapshotEvents#onSnapshotNeeded}. */
+    long withholdEntries(Member learner) {
+        if (!(state.role instanceof Leader leader)
+                || !state.configuration().learners().contains(learner)
+                || !state.bothHave(learner, Capabilities.SNAPSHOT)
+                || state.entryRefusal() != null
+                || leader.transfer() != null) {
+            return 0;
+        }
+        long index = appendOwn(EntryKind.NOOP, null, 0);
+        leader.progressOf(learner).awaitSnapshot(index);
+        return index;
+    }
+
     private static boolean isSomeoneToLearnOfRecovery(Leader leader) {
         boolean someone = false;
         for (int i = 0; i < leader.peers().size(); i++) {
@@ -128,13 +142,16 @@ final class Replication {
     }
 
     private void flushTo(Leader leader, Progress peer, boolean toAll, boolean commitDue) {
-        if (peer.nextIndex() <= state.log.base().index() && !peer.isInstalling()) {
+        if (peer.awaitsSnapshot()
+                ? state.snapshot != null && state.snapshot.last().index() >= peer.nextIndex()
+                : peer.nextIndex() <= state.log.base().index() && !peer.isInstalling()) {
             snapshots.begin(peer);
         }
         if (peer.maySendChunk()) {
             snapshots.sendChunk(peer);
         }
-        boolean reachable = peer.nextIndex() > state.log.base().index() && !peer.isInstalling();
+        boolean reachable =
+                peer.nextIndex() > state.log.base().index() && !peer.isInstalling() && !peer.awaitsSnapshot();
         boolean sent = false;
         while (reachable && peer.nextIndex() <= state.log.lastIndex() && peer.maySend(state.limits())) {
             sendFrom(leader, peer, lastToSend(peer.nextIndex()));
@@ -222,6 +239,7 @@ final class Replication {
             onProgress(leader, peer);
         } else if (message.index() <= peer.matchIndex()
                 || peer.isInstalling()
+                || peer.awaitsSnapshot()
                 || peer.isProbing() && message.index() != peer.nextIndex() - 1) {
             state.ignore(message, Reason.STALE_REPLY);
         } else {

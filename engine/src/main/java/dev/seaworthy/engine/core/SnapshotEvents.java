@@ -1,6 +1,6 @@
 package dev.seaworthy.engine.core;
 
-/** An event of a core that is not part of the supported API. Called like those of the core itself. */
+/** Events of a core that are not part of the supported API. Called like those of the core itself. */
 public record SnapshotEvents(RaftCore core) {
     /** Like {@link RaftCore#onSnapshotSaved}, but no entry up to {@code obsoleteIndex} stays as a trailing entry. */
     public void onSnapshotSaved(long nowNanos, SnapshotMeta snapshot, long obsoleteIndex) {
@@ -8,5 +8,20 @@ public record SnapshotEvents(RaftCore core) {
             core.snapshots.onSaved(snapshot, obsoleteIndex);
             core.finish();
         }
+    }
+
+    /**
+     * A learner's state is wrong, and must be replaced although its log is complete. It gets no further entry, and so
+     * lacks the empty one that this appends. It gets the first snapshot that has that entry instead.
+     *
+     * @return the index of that entry; 0 if this replica cannot append it, or the member is no learner of it
+     */
+    public long onSnapshotNeeded(long nowNanos, Member learner) {
+        if (core.refusesEvents(nowNanos)) {
+            return 0;
+        }
+        long index = core.replication.withholdEntries(learner);
+        core.finish();
+        return index;
     }
 }

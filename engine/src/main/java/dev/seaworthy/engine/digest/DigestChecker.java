@@ -9,7 +9,9 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ApplyListener;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.host.PromotionCheck;
 import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.Scrubber;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -22,9 +24,10 @@ import java.util.stream.Stream;
  * Whatever may have been lost is repeated at doubling intervals, so an idle group falls silent even if its leader runs
  * a release that never answers. Not thread safe.
  */
-public final class DigestChecker implements ReplicaExtension, ApplyListener {
+public final class DigestChecker implements PromotionCheck, ApplyListener {
     private static final int DOUBLINGS_MAX = 16;
     private static final int INITIAL_CHECK_INTERVALS = 5;
+    private static final int PROMOTION_INTERVALS = 5;
     private static final String AFTER_HALT =
             ". It keeps its data, and starts again only with the divergence policy 'report'";
 
@@ -46,6 +49,9 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
     /** Null unless this replica leads. */
     private DigestJudge judge;
 
+    /** The entry after which this leader takes a snapshot for a learner that differs; 0 if there is none. */
+    private long snapshotIndex;
+
     private long reportedIndex;
     private long reportedNanos;
     private int repetitions;
@@ -66,9 +72,14 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
         return options.intervalNanos() == 0 ? Optional.empty() : Optional.of(new DigestChecker(source, options));
     }
 
-    /** Returns a replica's extensions with its checker. */
+    /** Returns a replica's extensions with its checker, and with the scrubber that the checker's options ask for. */
     public static List<ReplicaExtension> addTo(List<ReplicaExtension> extensions, Optional<DigestChecker> checker) {
-        return Stream.concat(extensions.stream(), checker.stream()).toList();
+        Stream<ReplicaExtension> scrubber = checker.stream()
+                .map(it -> it.options)
+                .filter(it -> it.scrubNanos() > 0)
+                .map(it -> new Scrubber(it.intervalNanos(), it.scrubNanos()));
+        return Stream.concat(Stream.concat(extensions.stream(), checker.stream()), scrubber)
+                .toList();
     }
 
     @Override
@@ -120,6 +131,23 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
         return isOver && haltEvidence == null;
     }
 
+    /** A learner of an older release never reports. Until its first answers, a newer one may look the same. */
+    @Override
+    public boolean permits(Member learner, long waitedNanos) {
+        followLeader();
+        if (judge == null || host.isLoading()) {
+            return false;
+        }
+        return source.version() == 0
+                || !host.acceptsNewMessages(learner) && waitedNanos >= options.intervalNanos()
+                || judge.confirms(learner, host.core().configurationIndex(), waitedNanos);
+    }
+
+    @Override
+    public long timeoutNanos() {
+        return PROMOTION_INTERVALS * options.intervalNanos();
+    }
+
     @Override
     public void onMessage(Member from, ExtensionMessage type, DataInputStream body) throws IOException {
         if (haltEvidence != null) {
@@ -143,6 +171,7 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
             leader = core.leader();
             acknowledgedIndex = 0;
             repetitions = 0;
+            snapshotIndex = 0;
             judge = core.self().equals(leader) ? new DigestJudge(options.intervalNanos(), findings) : null;
         }
     }
@@ -157,6 +186,10 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
             return;
         }
         followLeader();
+        if (snapshotIndex > 0 && host.replica().appliedIndex() >= snapshotIndex && !host.isLoading()) {
+            snapshotIndex = 0;
+            host.replica().takeSnapshot(saved -> {});
+        }
         if (host.now() < nextDeadlineNanos()) {
             return;
         }
@@ -210,12 +243,24 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
         report().ifPresent(own -> judge.add(leader, own, host.now()));
         judge.judge(host.core().configuration(), host.now());
         onVerdict(judge.verdictFor(leader));
+        if (!judge.learnersToCorrect().isEmpty()) {
+            host.execute(this::correctLearners);
+        }
         if (findings.equals(before)) {
             return false;
         }
         repetitions = 0;
         host.core().configuration().members().forEach(this::sendVerdict);
         return true;
+    }
+
+    private void correctLearners() {
+        followLeader();
+        for (Member learner : judge == null ? List.<Member>of() : judge.learnersToCorrect()) {
+            long index = host.resendState(learner);
+            judge.onSnapshotDue(learner, index);
+            snapshotIndex = Math.max(snapshotIndex, index);
+        }
     }
 
     private void sendVerdict(Member to) {
@@ -236,9 +281,12 @@ public final class DigestChecker implements ReplicaExtension, ApplyListener {
         host.reportDivergences(findings.stream().map(Finding::divergence).toList());
         for (Finding finding : findings) {
             Divergence found = finding.divergence();
-            if (finding.halts()
-                    && finding.process() == host.processId()
-                    && found.member().equals(host.core().self())) {
+            boolean isOwn = finding.process() == host.processId()
+                    && found.member().equals(host.core().self());
+            if (isOwn && found.isOfState() && found.lastIndex() >= recorder.restoredIndex()) {
+                recorder.expectCorrection();
+            }
+            if (isOwn && finding.halts()) {
                 haltEvidence = found.describe() + ": " + found.remedy() + AFTER_HALT;
                 // A stalled disk must not keep it serving. Without the mark, its next process is found out again.
                 haltDeadlineNanos = host.now() + options.intervalNanos();

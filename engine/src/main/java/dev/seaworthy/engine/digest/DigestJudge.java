@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 
 /**
  * Compares the windows of all members during one leader's term, and keeps at most one finding for each member. A
- * finding ends when its member leaves the configuration, or when a later process of it agrees with a majority. Not
- * thread safe.
+ * finding ends when its member leaves the configuration, or agrees with a majority after a restart or a snapshot.
+ *
+ * <p>A learner may differ only because it has replayed old commands in a new environment. So it first gets a snapshot,
+ * and halts only if it differs after that too. Not thread safe.
  */
 final class DigestJudge {
     /** For so many intervals, a difference waits for the voters that could still form a majority. */
@@ -35,6 +37,14 @@ final class DigestJudge {
 
         /** The last index at which its state was that of a majority, which a sole voter is by itself. */
         private long verifiedIndex;
+
+        /** The last index at which its state was compared with that of any voter, and whether all of those differed. */
+        private long comparedIndex;
+
+        private boolean isOpposed;
+
+        /** The entry that the snapshot which corrects it will have; 0 unless it was given one. */
+        private long correctionIndex;
 
         private long receivedIndex;
         private long restoredIndex;
@@ -132,6 +142,9 @@ final class DigestJudge {
         samples.removeIf(it -> !it.from().equals(reporters.get(it.from().member)));
         boolean isFinal = nowNanos - comparison.sinceNanos() >= PATIENCE_INTERVALS * intervalNanos;
         boolean decided = true;
+        samples.stream()
+                .filter(it -> members.learners().contains(it.from().member))
+                .forEach(it -> compareWithVoters(it, samples));
         for (Kind kind : List.of(Kind.STATE, Kind.RESULTS)) {
             for (Sample sample : samples) {
                 if (sample.value(kind) == null
@@ -146,6 +159,72 @@ final class DigestJudge {
             }
         }
         return decided;
+    }
+
+    private void compareWithVoters(Sample learner, List<Sample> all) {
+        List<Sample> voters = all.stream()
+                .filter(it -> members.voters().contains(it.from().member))
+                .toList();
+        Reporter from = learner.from();
+        if (!voters.isEmpty() && learner.window().lastIndex() >= from.comparedIndex) {
+            List<Object> states = voters.stream()
+                    .filter(it -> it.isComparableTo(learner, Kind.STATE))
+                    .map(it -> it.value(Kind.STATE))
+                    .toList();
+            from.comparedIndex = learner.window().lastIndex();
+            from.isOpposed = learner.value(Kind.STATE) != null
+                    && !states.isEmpty()
+                    && !states.contains(learner.value(Kind.STATE));
+        }
+    }
+
+    /**
+     * Whether a learner's state is known to be right at this index or later. Voters that are down or run other code
+     * must not block the replacement of a member. So in the end, it is enough that one voter agrees, or that none can
+     * compare.
+     */
+    boolean confirms(Member learner, long index, long waitedNanos) {
+        Reporter from = reporters.get(learner);
+        if (from == null || !from.policy.haltsOn(Kind.STATE)) {
+            return from != null;
+        }
+        Finding finding = findings.get(learner);
+        if (finding != null && finding.process() == from.process && finding.disqualifies()) {
+            return false;
+        }
+        return from.verifiedIndex >= index
+                || waitedNanos >= PATIENCE_INTERVALS * intervalNanos && from.comparedIndex >= index && !from.isOpposed;
+    }
+
+    /** The learners whose states differ, and that have not been given a snapshot for that. */
+    List<Member> learnersToCorrect() {
+        return members.learners().stream()
+                .filter(it -> reporters.containsKey(it) && needsCorrection(reporters.get(it), findings.get(it)))
+                .toList();
+    }
+
+    private static boolean needsCorrection(Reporter learner, Finding finding) {
+        return finding != null
+                && finding.process() == learner.process
+                && finding.divergence().isOfState()
+                && !finding.halts()
+                && (finding.hasMajority() || learner.isOpposed)
+                && learner.policy.haltsOn(Kind.STATE)
+                && learner.correctionIndex == 0;
+    }
+
+    /** @param index the entry that the snapshot will have; 0 if there will be none */
+    void onSnapshotDue(Member learner, long index) {
+        reporters.get(learner).correctionIndex = index;
+    }
+
+    private boolean halts(Sample sample, Kind kind) {
+        Reporter from = sample.from();
+        boolean isCorrected = members.learners().contains(from.member)
+                && (kind == Kind.STATE
+                        || hasFinding(sample, it -> it.divergence().isOfState()))
+                && (from.correctionIndex == 0 || sample.window().lastIndex() < from.correctionIndex);
+        return from.policy.haltsOn(kind) && !isCorrected;
     }
 
     /** Returns false if no majority agrees on a value that the sample can be compared with. */
@@ -164,7 +243,7 @@ final class DigestJudge {
                 if (value.equals(sample.value(kind))) {
                     onAgrees(sample, kind, agreeing.size() > 1);
                 } else if (isQuorum(agreeing.stream().filter(it -> it.restoredIndex < disputedSince(sample, kind)))) {
-                    onDiffers(sample, kind, sample.from().policy.haltsOn(kind) ? Verdict.HALTED : Verdict.REPORTED);
+                    onDiffers(sample, kind, halts(sample, kind) ? Verdict.HALTED : Verdict.REPORTED);
                 }
                 return true;
             }
@@ -220,7 +299,10 @@ final class DigestJudge {
         }
         boolean coversFinding =
                 kind == Kind.STATE || window.firstIndex() <= known.divergence().lastIndex();
-        if (known.process() != from.process || !known.hasMajority() && coversFinding) {
+        boolean isReplaced = kind == Kind.STATE
+                && !known.halts()
+                && from.restoredIndex > known.divergence().lastIndex();
+        if (known.process() != from.process || isReplaced || !known.hasMajority() && coversFinding) {
             findings.remove(from.member);
         }
     }

@@ -23,6 +23,7 @@ final class DigestRecorder {
     private final ArrayDeque<Finished> finished = new ArrayDeque<>();
     private long intervalsWithEntries;
     private long restoredIndex;
+    private boolean expectsCorrection;
 
     // The unfinished window.
     private long firstIndex = 1;
@@ -67,6 +68,11 @@ final class DigestRecorder {
                 .toList();
     }
 
+    /** The state is wrong, so the windows up to the next snapshot say nothing about the state after it. */
+    void expectCorrection() {
+        expectsCorrection = true;
+    }
+
     /** See {@link DigestReport#restoredIndex}. */
     long restoredIndex() {
         return restoredIndex;
@@ -80,6 +86,11 @@ final class DigestRecorder {
     private void skipTo(long appliedIndex) {
         if (appliedIndex != lastIndex) {
             restoredIndex = appliedIndex;
+            if (expectsCorrection) {
+                // The next leader would judge them, when this replica may be a voter.
+                finished.clear();
+                expectsCorrection = false;
+            }
             beginAfter(appliedIndex);
         }
     }

@@ -9,7 +9,8 @@
  *
  * <p>Members report new windows to their leader once per interval. The leader is the only judge in its term, also of
  * itself. A member that it has told to halt no longer counts towards a majority, so a majority of the voters never
- * halts. Consensus does not depend on any of these messages.
+ * halts. The safety of consensus does not depend on any of these messages, but the promotion of a learner waits for
+ * them. A learner that differs is first sent a snapshot, and halts only if it differs after that too.
  *
  * <p>Start with {@link dev.seaworthy.engine.digest.DigestChecker}.
  */

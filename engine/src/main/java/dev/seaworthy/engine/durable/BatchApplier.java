@@ -88,7 +88,7 @@ final class BatchApplier {
     }
 
     /** Starts a batch with the first of these entries. Returns false if there is none. */
-    boolean start(Iterable<LogEntry> entries, JobLane writes) {
+    boolean start(Iterable<LogEntry> entries, JobLane writes, DamageHandler damage) {
         List<LogEntry> batch = new ArrayList<>();
         long bytes = 0;
         for (Iterator<LogEntry> it = entries.iterator();
@@ -104,17 +104,30 @@ final class BatchApplier {
             writes.call(
                     "applying entries " + batch.get(0).index() + " to "
                             + batch.get(batch.size() - 1).index(),
-                    () -> database.get().apply(batch, prefix),
-                    this::onCommitted);
+                    () -> database.isAbandoned()
+                            ? List.<Result>of()
+                            : database.get().apply(batch, prefix),
+                    this::onCommitted,
+                    (action, cause) -> {
+                        applying = !damage.onFailure(action, cause);
+                        return !applying;
+                    });
         }
         return applying;
     }
 
     private void onCommitted(List<Result> batch) {
-        results.addAll(batch);
         applying = false;
-        refresh();
-        observer.onCommitted(lastCommand, batch.size());
+        if (!batch.isEmpty()) {
+            results.addAll(batch);
+            refresh();
+            observer.onCommitted(lastCommand, batch.size());
+        }
+    }
+
+    /** A replacement may end before the commands of these results. */
+    void discardResults() {
+        results.clear();
     }
 
     /** Returns the result of a command; null if an earlier process or another member has applied it. */

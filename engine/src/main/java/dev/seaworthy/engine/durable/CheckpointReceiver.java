@@ -2,14 +2,18 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.ExternalState;
 import java.util.function.Consumer;
 
 /**
- * Brings the database up to a received snapshot: asks the leader for a checkpoint, fetches it and installs it. Ends
- * with the leader's term, after which the next leader sends its own snapshot. Used on the replica's thread.
+ * Brings the database up to a received snapshot, or replaces an abandoned one: asks the leader for a checkpoint,
+ * fetches it and installs it. Ends with the leader's term, after which the next leader sends its own snapshot, or is
+ * asked anew. Used on the replica's thread.
  */
 final class CheckpointReceiver {
     /** Requests are repeated ever less often, because on a slow link each repetition adds to the delay. */
@@ -27,8 +31,15 @@ final class CheckpointReceiver {
     private final DatabaseScheduler scheduler;
     private final JobLane transfers;
     private Phase phase = Phase.IDLE;
-    private long wantedIndex;
+
+    /** The end of the received snapshot; 0 if there is none, because only an abandoned database is replaced. */
+    private long snapshotIndex;
+
     private Consumer<Boolean> listener;
+
+    /** Handles a snapshot that has arrived during the installation of a replacement; null if none has. */
+    private Runnable postponed;
+
     private Member source;
     private long term;
 
@@ -53,8 +64,14 @@ final class CheckpointReceiver {
 
     /** See {@link ExternalState#catchUp}. The core awaits one snapshot at a time. */
     void catchUp(long index, long senderTerm, Consumer<Boolean> done) {
-        assert phase == Phase.IDLE : "a second snapshot while " + phase;
-        wantedIndex = index;
+        assert phase == Phase.IDLE || snapshotIndex == 0 : "a second snapshot while " + phase;
+        if (phase == Phase.FINISHING) {
+            postponed = () -> catchUp(index, senderTerm, done);
+            return;
+        } else if (phase == Phase.FETCHING) {
+            end(false);
+        }
+        snapshotIndex = index;
         listener = done;
         source = host.core().leader();
         term = host.core().term();
@@ -62,7 +79,8 @@ final class CheckpointReceiver {
         if (source == null || term != senderTerm) {
             // A later leader may be unable to apply this far before this member has taken its own, older snapshot.
             end(false);
-        } else if (scheduler.lastCommand() >= index || !host.core().bothHave(source, Capabilities.CHECKPOINTS)) {
+        } else if (scheduler.lastCommand() >= index && !scheduler.isAbandoned()
+                || !host.core().bothHave(source, Capabilities.CHECKPOINTS)) {
             // A leader without the state machine has applied no command for it.
             finishWithoutCheckpoint();
         } else {
@@ -71,14 +89,14 @@ final class CheckpointReceiver {
     }
 
     void onManifest(Member from, Manifest manifest) {
-        if (!isFetchingFrom(from) || manifest.id() <= knownId() || manifest.coveredIndex() < wantedIndex) {
+        if (!isFetchingFrom(from) || manifest.id() <= knownId() || manifest.coveredIndex() < wantedIndex()) {
             return;
         }
         if (fetch != null) {
             host.probe(DurableProbe.CHECKPOINT_REPLACED);
             fetch.cancel();
         }
-        if (manifest.lastCommand() <= scheduler.lastCommand()) {
+        if (!scheduler.needs(manifest)) {
             finishWithoutCheckpoint();
         } else if (host.now() >= retryNanos) {
             ticksWithoutReply = 0;
@@ -93,6 +111,17 @@ final class CheckpointReceiver {
         }
     }
 
+    /** A replacement must also have what the replica has applied, or has accepted as a snapshot. */
+    private long wantedIndex() {
+        if (!scheduler.isAbandoned()) {
+            return snapshotIndex;
+        }
+        SnapshotMeta own = host.core().snapshot();
+        return Math.max(
+                Math.max(snapshotIndex, host.replica().appliedIndex()),
+                own == null ? 0 : own.last().index());
+    }
+
     void afterRun() {
         if (fetch != null && fetch.isOutOfSpace()) {
             fetch.cancel();
@@ -104,21 +133,36 @@ final class CheckpointReceiver {
             phase = Phase.FINISHING;
             scheduler.install(fetch.manifest(), this::onInstallEnded);
         } else if (phase == Phase.FETCHING
-                && (host.core().term() != term || host.core().commitIndex() >= wantedIndex)) {
+                && (host.core().term() != term
+                        || snapshotIndex > 0 && host.core().commitIndex() >= snapshotIndex)) {
             host.probe(DurableProbe.FETCH_ABANDONED);
             end(false);
+        }
+        if (phase == Phase.IDLE && scheduler.isAbandoned() && hasSource()) {
+            catchUp(0, host.core().term(), repaired -> {});
         }
         if (host.now() >= tickNanos) {
             tick();
         }
     }
 
+    private boolean hasSource() {
+        RaftCore core = host.core();
+        return core.role() == RoleName.FOLLOWER
+                && core.leader() != null
+                && core.bothHave(core.leader(), Capabilities.CHECKPOINTS);
+    }
+
     /** The request also tells the leader to keep its checkpoint and its log. */
     private void tick() {
         tickNanos = host.now() + host.limits().electionTimeoutMinNanos();
         host.send(source, ExtensionMessage.MANIFEST_REQUEST, out -> {
-            out.writeLong(wantedIndex);
+            out.writeLong(wantedIndex());
             out.writeLong(knownId());
+            if (snapshotIndex == 0) {
+                // Older releases ignore this.
+                out.writeBoolean(true);
+            }
         });
         int ticks = ticksWithoutReply++;
         if (fetch != null && ticks > 0 && (Integer.bitCount(ticks) == 1 || ticks % BACKOFF_TICKS_MAX == 0)) {
@@ -155,7 +199,7 @@ final class CheckpointReceiver {
     private void finishWithoutCheckpoint() {
         host.probe(DurableProbe.CHECKPOINT_NOT_NEEDED);
         phase = Phase.FINISHING;
-        scheduler.sync(() -> end(true));
+        scheduler.sync(this::end);
     }
 
     private void end(boolean complete) {
@@ -167,6 +211,10 @@ final class CheckpointReceiver {
         tickNanos = Long.MAX_VALUE;
         Consumer<Boolean> done = listener;
         host.execute(() -> done.accept(complete));
+        if (postponed != null) {
+            host.execute(postponed);
+            postponed = null;
+        }
     }
 
     private boolean isFetchingFrom(Member from) {

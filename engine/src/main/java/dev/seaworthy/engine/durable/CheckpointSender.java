@@ -32,6 +32,10 @@ final class CheckpointSender implements CheckpointListener {
 
     private static final class Receiver {
         private long wantedIndex;
+
+        /** Whether it replaces a damaged database, so that its log says nothing about its progress. */
+        private boolean repairs;
+
         private long matchIndex;
         private long smallestLag = Long.MAX_VALUE;
         private int idleChecks;
@@ -106,12 +110,13 @@ final class CheckpointSender implements CheckpointListener {
     }
 
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
-    void onManifestRequest(Member from, long wantedIndex, long knownId) {
+    void onManifestRequest(Member from, long wantedIndex, long knownId, boolean repairs) {
         if (!isLeader() || wantedIndex > host.replica().appliedIndex()) {
             return;
         }
         Receiver receiver = receivers.computeIfAbsent(from, member -> new Receiver());
         receiver.wantedIndex = wantedIndex;
+        receiver.repairs = repairs;
         receiver.matchIndex = 0;
         receiver.idleChecks = 0;
         receiver.smallestLag = Long.MAX_VALUE;
@@ -217,7 +222,7 @@ final class CheckpointSender implements CheckpointListener {
         long lag = host.core().commitIndex() - peer.matchIndex();
         receiver.idleChecks = lag < receiver.smallestLag ? 0 : receiver.idleChecks + 1;
         receiver.smallestLag = Math.min(lag, receiver.smallestLag);
-        boolean hasInstalled = peer.matchIndex() >= receiver.wantedIndex;
+        boolean hasInstalled = !receiver.repairs && peer.matchIndex() >= receiver.wantedIndex;
         // A member with a hung disk keeps asking, and would fill the leader's disk with log.
         if (hasInstalled || isCreating()) {
             receiver.stalledChecks = 0;

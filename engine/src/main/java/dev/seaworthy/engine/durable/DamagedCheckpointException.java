@@ -4,6 +4,11 @@ package dev.seaworthy.engine.durable;
 public final class DamagedCheckpointException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    /** No checkpoint is written of a database that is known to be damaged. */
+    DamagedCheckpointException(Throwable damage, String evidence) {
+        super("the database is damaged: " + evidence + ". Use another replica", damage);
+    }
+
     DamagedCheckpointException(Exception cause) {
         super("verifyCheckpoint has thrown " + cause + ". If the database is damaged, replace this replica", cause);
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,12 @@ final class DatabaseHandle {
     private volatile Database database;
 
     private volatile boolean failedVerification;
+
+    /** Why the database must be replaced; null if it is in use. */
+    private volatile Throwable damage;
+
+    /** Where the last installation has put a damaged database; null if it has replaced an intact one. */
+    private volatile Path setAside;
 
     /** The checkpoints that may not have been written yet. Changed only by jobs of the write lane, and by closing. */
     private final List<BegunCheckpoint> checkpoints = new ArrayList<>();
@@ -50,18 +57,67 @@ final class DatabaseHandle {
         return database;
     }
 
-    /** Opens the state that earlier processes have left. */
+    /** Opens the state that earlier processes have left. If that is too damaged, the handle is abandoned. */
     void open() throws Exception {
         ports.files().recover();
         Path directory = ports.files().current();
         boolean isNew = ports.files().list(directory).isEmpty();
-        open(directory);
+        try {
+            open(directory);
+        } catch (Exception e) {
+            if (DataCorruption.in(e).isEmpty()) {
+                throw e;
+            }
+            abandon(e);
+            openPlaceholder();
+        }
         if (isNew && database.lastCommand() > 0) {
             close();
             throw new IllegalStateException(
                     "it has records although its directory was empty: keep all state in the directory"
                             + " that Factory.open gets");
         }
+    }
+
+    /** The replica needs an instance for its version, and to verify a checkpoint. The damaged files stay in place. */
+    private void openPlaceholder() throws Exception {
+        ports.files().allocate(placeholder(), List.of());
+        open(placeholder());
+    }
+
+    /** Checkpoints are numbered from 1, and deleted at the next start. */
+    private Path placeholder() {
+        return ports.files().checkpoint(0);
+    }
+
+    /** Gives up a damaged database. Does not block. */
+    void abandon(Throwable cause) {
+        damage = cause;
+    }
+
+    /** Uses the database again, after an installation. Does not block. */
+    void resume() {
+        damage = null;
+    }
+
+    /** Does not block. */
+    boolean isAbandoned() {
+        return damage != null;
+    }
+
+    /** Null unless the database is abandoned. Does not block. */
+    Throwable damage() {
+        return damage;
+    }
+
+    /** Why an abandoned database gives no checkpoint. */
+    DamagedCheckpointException refusal() {
+        return new DamagedCheckpointException(
+                damage, DataCorruption.in(damage).orElseThrow().evidence());
+    }
+
+    Optional<Path> setAside() {
+        return Optional.ofNullable(setAside);
     }
 
     private void open(Path directory) throws Exception {
@@ -80,7 +136,7 @@ final class DatabaseHandle {
         } catch (Exception damaged) {
             return Optional.of(damaged);
         }
-        close();
+        closeForInstall();
         try {
             open(ports.files().incoming());
             requireStateOf(manifest);
@@ -89,20 +145,38 @@ final class DatabaseHandle {
             return Optional.of(unusable);
         }
         close();
-        ports.files().install();
+        setAside = null;
+        if (isAbandoned()) {
+            ports.files().delete(placeholder());
+            setAside = ports.files().installOverDamaged();
+        } else {
+            ports.files().install();
+        }
         open(ports.files().current());
         requireStateOf(manifest);
         failedVerification = false;
         return Optional.empty();
     }
 
+    private void closeForInstall() throws Exception {
+        try {
+            close();
+        } catch (Exception e) {
+            if (!isAbandoned() || DataCorruption.in(e).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
     /** Deletes an unusable checkpoint, and returns to this member's own state, which ends with this command. */
     void discardIncoming(long lastCommand) throws Exception {
         ports.files().delete(ports.files().incoming());
-        if (database == null) {
+        if (database == null && isAbandoned()) {
+            openPlaceholder();
+        } else if (database == null) {
             open(ports.files().current());
         }
-        if (database.lastCommand() != lastCommand) {
+        if (!isAbandoned() && database.lastCommand() != lastCommand) {
             throw new IllegalStateException(
                     "it was closed after entry " + lastCommand + ", but opens at entry " + database.lastCommand());
         }
@@ -119,6 +193,9 @@ final class DatabaseHandle {
     }
 
     DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory, boolean mayFillDisk) throws Exception {
+        if (isAbandoned()) {
+            throw refusal();
+        }
         if (!database.machine().checkpointsLinkFiles()) {
             // A copy that fills the disk would fail, and could halt this member by failing a commit.
             ports.files().reserveCopy(directory, mayFillDisk);
@@ -140,8 +217,13 @@ final class DatabaseHandle {
         }
     }
 
+    /** Records damage of a database that stays in use. Does not block. */
+    void onVerificationFailed() {
+        failedVerification = true;
+    }
+
     boolean hasFailedVerification() {
-        return failedVerification;
+        return failedVerification || isAbandoned();
     }
 
     /** The replica can stop before it calls a writer, and only that call releases what the checkpoint has pinned. */

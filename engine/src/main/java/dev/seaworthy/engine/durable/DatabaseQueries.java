@@ -6,7 +6,12 @@ import dev.seaworthy.engine.host.ExtensionHost;
 import java.util.Objects;
 
 /** Answers the queries of a {@link QueryQueue} from the open database. */
-record DatabaseQueries(ExtensionHost host, DatabaseHandle database, BatchApplier batches, DurableObserver observer)
+record DatabaseQueries(
+        ExtensionHost host,
+        DatabaseHandle database,
+        BatchApplier batches,
+        DamageHandler damage,
+        DurableObserver observer)
         implements QueryQueue.Source {
     @Override
     public Evaluator evaluator() {
@@ -31,8 +36,12 @@ record DatabaseQueries(ExtensionHost host, DatabaseHandle database, BatchApplier
     }
 
     @Override
-    public void onFailure(Throwable cause) {
-        observer.onFailure("answering a query", cause, false);
+    public boolean onFailure(Throwable cause) {
+        boolean isReplaced = damage.onFailure("answering a query", cause);
+        if (!isReplaced) {
+            observer.onFailure("answering a query", cause, false);
+        }
+        return isReplaced;
     }
 
     @Override

@@ -8,6 +8,8 @@ import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -19,12 +21,16 @@ final class DatabaseScheduler {
     private final DurablePorts ports;
     private final DatabaseHandle database;
     private final BatchApplier batches;
+    private final DamageHandler damage;
     private final JobLane writes;
     private final QueryQueue queries;
     private final JobLane checkpoints;
     private final ArrayDeque<CheckpointListener> wantedCheckpoints = new ArrayDeque<>();
     private final ArrayDeque<CheckpointListener> wantedForMembers = new ArrayDeque<>();
     private long lastCheckpointId;
+
+    /** Where the scrub continues. */
+    private byte[] scrubPosition = {};
 
     /** From the request for an installation until its end. */
     private boolean installing;
@@ -33,11 +39,17 @@ final class DatabaseScheduler {
     private Runnable waitingInstall;
 
     DatabaseScheduler(
-            ExtensionHost host, DurablePorts ports, DatabaseHandle database, BatchApplier batches, QueryQueue queries) {
+            ExtensionHost host,
+            DurablePorts ports,
+            DatabaseHandle database,
+            BatchApplier batches,
+            DamageHandler damage,
+            QueryQueue queries) {
         this.host = host;
         this.ports = ports;
         this.database = database;
         this.batches = batches;
+        this.damage = damage;
         writes = new JobLane(host, ports, StateWorkers.Lane.WRITE);
         this.queries = queries;
         checkpoints = new JobLane(host, ports, StateWorkers.Lane.CHECKPOINT);
@@ -45,6 +57,23 @@ final class DatabaseScheduler {
 
     long lastCommand() {
         return batches.lastCommand();
+    }
+
+    /** Whether only a checkpoint can make the database usable. */
+    boolean isAbandoned() {
+        return database.isAbandoned();
+    }
+
+    /**
+     * Whether a checkpoint must replace the database. A learner also takes one that is only as new as its own state,
+     * because its leader may have sent the snapshot to correct that state.
+     */
+    boolean needs(Manifest manifest) {
+        boolean isLearner =
+                host.core().configuration().learners().contains(host.core().self());
+        return isAbandoned()
+                || manifest.lastCommand() > lastCommand()
+                || isLearner && manifest.lastCommand() == lastCommand() && lastCommand() > 0;
     }
 
     long writingSinceNanos() {
@@ -55,17 +84,60 @@ final class DatabaseScheduler {
     void apply(Iterable<LogEntry> entries) {
         // First, or under load the database would never be level with the replica.
         startWaiting();
-        if (!installing && !batches.isApplying() && !batches.start(entries, writes)) {
+        if (!installing && !batches.isApplying() && !batches.start(entries, writes, damage)) {
             host.probe(DurableProbe.COMMAND_WAITS_FOR_LOG);
         }
     }
 
-    /** Runs {@code then} when all commands that are committed now are durable. */
-    void sync(Runnable then) {
-        writes.run("syncing", () -> database.get().machine().sync(), () -> {
-            ports.observer().onSynced(lastCommand());
-            then.run();
-        });
+    /** Reports true when all commands that are committed now are durable, or false if the database is abandoned. */
+    void sync(Consumer<Boolean> then) {
+        writes.call(
+                "syncing",
+                () -> {
+                    if (isAbandoned()) {
+                        return false;
+                    }
+                    database.get().machine().sync();
+                    return true;
+                },
+                synced -> {
+                    if (synced) {
+                        ports.observer().onSynced(lastCommand());
+                    }
+                    then.accept(synced);
+                },
+                (action, cause) -> {
+                    if (damage.onFailure(action, cause)) {
+                        then.accept(false);
+                    }
+                    return isAbandoned();
+                });
+    }
+
+    /** See {@link ExternalState#scrub}. */
+    void scrub(Consumer<Boolean> then) {
+        if (installing) {
+            then.accept(true);
+            return;
+        }
+        byte[] position = scrubPosition;
+        Consumer<Optional<byte[]>> advance = next -> {
+            scrubPosition = next.orElse(new byte[0]);
+            then.accept(next.isPresent());
+        };
+        checkpoints.call(
+                "scrubbing",
+                () -> isAbandoned()
+                        ? Optional.<byte[]>empty()
+                        : database.get().machine().scrub(position),
+                next -> advance.accept(Objects.requireNonNullElse(next, Optional.empty())),
+                (action, cause) -> {
+                    if (!damage.onFailure(action, cause)) {
+                        ports.observer().onFailure(action, cause, false);
+                    }
+                    advance.accept(Optional.empty());
+                    return true;
+                });
     }
 
     QueryQueue queries() {
@@ -109,8 +181,12 @@ final class DatabaseScheduler {
             then.accept(installed);
         };
         waitingInstall = () -> {
-            if (lastCommand() >= manifest.lastCommand()) {
-                sync(() -> resume.accept(true));
+            if (!needs(manifest)) {
+                sync(resume);
+                return;
+            } else if (manifest.coveredIndex() < host.replica().appliedIndex() && isAbandoned()) {
+                // The log has overtaken the fetch before the damage was found.
+                resume.accept(false);
                 return;
             }
             writes.call("installing a checkpoint", () -> database.install(manifest), objection -> {
@@ -121,20 +197,36 @@ final class DatabaseScheduler {
                 batches.refresh();
                 host.abandonProposals();
                 ports.observer().onInstalled(manifest);
+                database.setAside().ifPresent(this::onRepaired);
                 resume.accept(true);
             });
         };
     }
 
+    private void onRepaired(Path setAside) {
+        batches.discardResults();
+        scrubPosition = new byte[0];
+        damage.onRepaired(setAside);
+    }
+
     private void reject(Exception objection, Runnable then) {
         long lastCommand = lastCommand();
         ports.observer().onFailure("installing a checkpoint of its leader", objection, false);
-        writes.run("discarding a checkpoint", () -> database.discardIncoming(lastCommand), then);
+        writes.run("discarding a checkpoint", () -> database.discardIncoming(lastCommand), () -> {
+            if (!isAbandoned()) {
+                // The database may have been opened anew.
+                batches.refresh();
+            }
+            then.run();
+        });
     }
 
     /** Starts the queries, the installation or the checkpoints whose turn has come. */
     void startWaiting() {
-        queries.advance(!installing);
+        queries.advance(!installing && !isAbandoned());
+        while (isAbandoned() && !wantedCheckpoints.isEmpty()) {
+            wantedCheckpoints.remove().onFailure(database.refusal());
+        }
         if (waitingInstall != null && !writes.isRunning() && !queries.isRunning() && !checkpoints.isRunning()) {
             Runnable install = waitingInstall;
             waitingInstall = null;
@@ -168,6 +260,7 @@ final class DatabaseScheduler {
         Consumer<Throwable> onFailure = cause -> {
             ports.files().release(directory);
             deleteCheckpoint(id);
+            damage.onFailure("writing a checkpoint", cause);
             listener.onFailure(cause);
         };
         Consumer<DurableStateMachine.CheckpointWriter> write = writer -> checkpoints.attempt(

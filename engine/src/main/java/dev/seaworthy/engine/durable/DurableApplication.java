@@ -56,7 +56,8 @@ public final class DurableApplication implements HostedApplication {
     }
 
     /**
-     * Opens the database on the calling thread. No other process may be using its files.
+     * Opens the database on the calling thread. No other process may be using its files. If they prove damaged, the
+     * replica will fetch a checkpoint, or halt if it is the only voter.
      *
      * @throws IllegalArgumentException if it cannot be opened, with the cause
      */
@@ -143,7 +144,7 @@ public final class DurableApplication implements HostedApplication {
                     + " DurableStateMachine: move the data to a new cluster instead");
         }
         long index = new DataInputStream(in).readLong();
-        if (index > batches.lastCommand()) {
+        if (index > batches.lastCommand() && !database.isAbandoned()) {
             throw new IllegalArgumentException(
                     "the durable state machine ends at entry " + batches.lastCommand() + ", but was synced up to entry "
                             + index
@@ -227,7 +228,7 @@ public final class DurableApplication implements HostedApplication {
         extension.scheduler().deleteCheckpoint(manifest.id());
     }
 
-    /** Whether the last checkpoint has failed its verification. May be called by any thread. */
+    /** Whether the database or its last checkpoint has proved damaged. May be called by any thread. */
     public boolean hasFailedVerification() {
         return database.hasFailedVerification();
     }

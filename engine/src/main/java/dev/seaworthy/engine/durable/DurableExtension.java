@@ -29,6 +29,7 @@ final class DurableExtension implements ExternalState {
 
     // Null until the start.
     private ExtensionHost host;
+    private DamageHandler damage;
     private DatabaseScheduler scheduler;
     private CheckpointSender sender;
     private CheckpointReceiver receiver;
@@ -58,7 +59,8 @@ final class DurableExtension implements ExternalState {
     @Override
     public void start(ExtensionHost started) {
         host = started;
-        scheduler = new DatabaseScheduler(host, ports, database, batches, newQueryQueue());
+        damage = new DamageHandler(host, database, ports.observer());
+        scheduler = new DatabaseScheduler(host, ports, database, batches, damage, newQueryQueue());
         JobLane transfers = new JobLane(host, ports, StateWorkers.Lane.TRANSFER);
         sender = new CheckpointSender(host, ports.files(), scheduler, transfers, limits);
         receiver = new CheckpointReceiver(host, ports, scheduler, transfers);
@@ -68,7 +70,7 @@ final class DurableExtension implements ExternalState {
     private QueryQueue newQueryQueue() {
         return new QueryQueue(
                 host,
-                new DatabaseQueries(host, database, batches, ports.observer()),
+                new DatabaseQueries(host, database, batches, damage, ports.observer()),
                 batches.evaluator() != null
                         ? evaluation
                         : evaluation.withWorkers(
@@ -105,7 +107,26 @@ final class DurableExtension implements ExternalState {
 
     @Override
     public boolean isBacklogged() {
-        return host.core().lastEntry().index() - host.replica().appliedIndex() >= limits.backlogEntriesMax();
+        return database.isAbandoned()
+                || host.core().lastEntry().index() - host.replica().appliedIndex() >= limits.backlogEntriesMax();
+    }
+
+    @Override
+    public long abandonedSinceNanos() {
+        if (damage == null) {
+            return database.isAbandoned() ? 0 : Long.MAX_VALUE;
+        }
+        return damage.sinceNanos();
+    }
+
+    @Override
+    public boolean onReadFailure(Throwable cause) {
+        return damage.onFailure("evaluating a call", cause);
+    }
+
+    @Override
+    public void scrub(Consumer<Boolean> listener) {
+        scheduler.scrub(listener);
     }
 
     @Override
@@ -127,7 +148,15 @@ final class DurableExtension implements ExternalState {
     public void beforeSnapshot(Runnable save) {
         receiver.deleteLeftovers();
         postponedIndex = host.replica().appliedIndex();
-        scheduler.sync(() -> {
+        syncBefore(save);
+    }
+
+    private void syncBefore(Runnable save) {
+        scheduler.sync(synced -> {
+            if (!synced) {
+                damage.afterRepair(() -> syncBefore(save));
+                return;
+            }
             postponedSave = save;
             if (sender.needsLog(postponedIndex)) {
                 host.probe(DurableProbe.COMPACTION_POSTPONED);
@@ -148,7 +177,8 @@ final class DurableExtension implements ExternalState {
     @Override
     public void onMessage(Member from, ExtensionMessage type, DataInputStream in) throws IOException {
         switch (type) {
-            case MANIFEST_REQUEST -> sender.onManifestRequest(from, in.readLong(), in.readLong());
+            case MANIFEST_REQUEST ->
+                sender.onManifestRequest(from, in.readLong(), in.readLong(), in.available() > 0 && in.readBoolean());
             case MANIFEST_REPLY -> receiver.onManifest(from, Manifest.read(in));
             case BLOCK_REQUEST ->
                 sender.onBlockRequest(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
@@ -160,6 +190,7 @@ final class DurableExtension implements ExternalState {
 
     @Override
     public void afterRun() {
+        damage.afterRun();
         sender.afterRun();
         receiver.afterRun();
         scheduler.startWaiting();

@@ -1,5 +1,8 @@
 package dev.seaworthy.engine.durable;
 
+import dev.seaworthy.engine.machine.DataCorruption;
+import java.nio.file.Path;
+
 /** Observes a durable state machine, for logs, metrics and the simulator. Called on the replica's thread. */
 public interface DurableObserver {
     /** A transaction has committed the commands up to this index. */
@@ -19,6 +22,16 @@ public interface DurableObserver {
 
     /** The checkpoint has replaced the database. */
     default void onInstalled(Manifest manifest) {}
+
+    /**
+     * The database is damaged. The replica does not use it any more, and waits for a checkpoint.
+     *
+     * @param action what has found the damage, such as "answering a query"
+     */
+    default void onDamaged(String action, DataCorruption damage) {}
+
+    /** A checkpoint has replaced the damaged database, whose files are now in this directory. */
+    default void onRepaired(Path setAside) {}
 
     /**
      * The database or its files have failed.

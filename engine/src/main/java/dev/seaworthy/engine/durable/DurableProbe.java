@@ -25,5 +25,7 @@ public enum DurableProbe {
     /** A block is requested again. */
     BLOCK_REQUEST_REPEATED,
     /** An installation waits for queries or a checkpoint to end. */
-    INSTALL_WAITS_FOR_READERS
+    INSTALL_WAITS_FOR_READERS,
+    /** The database is damaged, and the replica stops using it. */
+    DATABASE_ABANDONED
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.host.ExtensionHost;
 import java.util.ArrayDeque;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** The jobs of one {@link StateWorkers.Lane}, which start in order. Used on the replica's thread. */
@@ -33,6 +34,15 @@ final class JobLane {
     /** Submits a job whose failure halts the replica. No later job of this lane starts then. */
     <T> void call(String action, Job<T> job, Consumer<T> onResult) {
         submit(job, onResult, cause -> halt(action, cause));
+    }
+
+    /** The same, but {@code tolerated} is asked first whether it handles the failure. */
+    <T> void call(String action, Job<T> job, Consumer<T> onResult, BiPredicate<String, Throwable> tolerated) {
+        submit(job, onResult, cause -> {
+            if (!tolerated.test(action, cause)) {
+                halt(action, cause);
+            }
+        });
     }
 
     /** The same, but a lack of disk space is only reported. */

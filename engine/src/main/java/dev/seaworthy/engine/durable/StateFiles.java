@@ -46,6 +46,13 @@ public interface StateFiles {
     /** Replaces the current directory by the incoming one, atomically and durably. */
     void install() throws IOException;
 
+    /**
+     * The same, but sets the current directory aside, in place of one that was set aside earlier.
+     *
+     * @return where it is now
+     */
+    Path installOverDamaged() throws IOException;
+
     /** Deletes a directory with everything in it, if it exists. */
     void delete(Path directory) throws IOException;
 }

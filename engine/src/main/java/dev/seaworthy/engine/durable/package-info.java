@@ -10,7 +10,8 @@
  *   <li>A member that receives such a snapshot first fetches and installs a checkpoint. Only then does the consensus
  *       core learn of the snapshot, so no member acknowledges a state that it does not hold.
  *   <li>After that, or after damage to the log, the database can be ahead of the log. This is harmless, because it
- *       holds only committed commands.
+ *       holds only committed commands. For the same reason, a checkpoint can replace a damaged database without any
+ *       change to the log.
  * </ul>
  *
  * <p>All decisions are made on the replica's thread. Jobs on other threads only call the database and the files.

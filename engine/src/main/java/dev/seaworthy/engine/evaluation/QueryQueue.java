@@ -38,8 +38,14 @@ public final class QueryQueue {
             return 0;
         }
 
-        /** The state could not be read, or a query without an evaluator has thrown. */
-        default void onFailure(Throwable cause) {}
+        /**
+         * The state could not be read, or a query without an evaluator has thrown.
+         *
+         * @return whether the fault is this replica's own, so that another one may answer
+         */
+        default boolean onFailure(Throwable cause) {
+            return false;
+        }
 
         /** A query has waited for too long. */
         default void onExpired() {}
@@ -173,8 +179,7 @@ public final class QueryQueue {
             } else if (failure == null) {
                 listeners.remove(query.id()).onOutcome(answered);
             } else {
-                source.onFailure(failure);
-                fail(query.id(), Reason.QUERY_FAILED);
+                fail(query.id(), source.onFailure(failure) ? Reason.READ_TIMED_OUT : Reason.QUERY_FAILED);
             }
         }
 

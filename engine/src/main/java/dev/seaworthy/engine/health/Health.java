@@ -118,7 +118,7 @@ public final class Health {
                 .findAny()
                 .orElse(
                         now.databaseDamaged()
-                                ? "a checkpoint of its database is damaged"
+                                ? "its database, or a checkpoint of it, is damaged"
                                 : replica(now).trouble());
     }
 

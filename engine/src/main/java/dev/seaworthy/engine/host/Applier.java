@@ -31,6 +31,12 @@ final class Applier {
 
     /** Index of the last entry that a snapshot was asked to cover. */
     private long wantedIndex;
+    /** Index of the last entry of the last snapshot that has proved damaged; -1 if none has. */
+    private long damagedIndex = -1;
+
+    /** Whether that has yet to be written again. */
+    private boolean rewrites;
+
     /** The last entry of the snapshot being saved; null if there is none. */
     private EntryId saving;
 
@@ -123,14 +129,14 @@ final class Applier {
         return null;
     }
 
-    /** Whether the state machine must not be used, because it has yet to load a snapshot. */
+    /** Whether the state machine must not be used, because it has yet to load a snapshot or a checkpoint. */
     boolean isLoading() {
-        return installed != null;
+        return installed != null || external.abandonedSinceNanos() != Long.MAX_VALUE;
     }
 
     /** Since when that has been so. */
     long loadingSinceNanos() {
-        return installedNanos;
+        return Math.min(installed == null ? Long.MAX_VALUE : installedNanos, external.abandonedSinceNanos());
     }
 
     /**
@@ -275,6 +281,7 @@ final class Applier {
                 return "the state machine's state after entry " + last + " could not be captured: " + e;
             }
             saving = last;
+            rewrites = false;
             schedule.onSnapshotTaken();
             snapshotIndex = appliedIndex;
             ports.observer().onSnapshotCaptured(last);
@@ -288,7 +295,18 @@ final class Applier {
     }
 
     private boolean isSnapshotDue() {
-        return schedule.isDue(appliedIndex - snapshotIndex) || wantedIndex > snapshotIndex;
+        return schedule.isDue(appliedIndex - snapshotIndex)
+                || wantedIndex > snapshotIndex
+                || damagedIndex == snapshotIndex && (rewrites || appliedIndex > snapshotIndex);
+    }
+
+    /**
+     * Replaces a damaged snapshot from the state in memory. Without a later entry, the same snapshot is written again.
+     * If the state machine encodes it differently, the core drops that, and the next entry brings another one.
+     */
+    void replaceDamaged(SnapshotMeta snapshot) {
+        damagedIndex = snapshot.last().index();
+        rewrites = true;
     }
 
     /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.SnapshotEvents;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
@@ -59,7 +60,7 @@ public final class ExtensionHost {
 
     /** Whether this replica leads, and has applied all entries of earlier terms. */
     public boolean isReadyLeader() {
-        return core().role() == RoleName.LEADER && parts.applier().appliedTerm() == core().term();
+        return core().role() == RoleName.LEADER && parts.applier().appliedTerm() == core().term() && !isLoading();
     }
 
     /** The cluster time that this replica, if it leads, would give an entry now. */
@@ -72,7 +73,7 @@ public final class ExtensionHost {
         return parts.log().lastTimeNanos();
     }
 
-    /** Whether the state machine must not be used, because it has yet to load a snapshot. */
+    /** Whether the state machine must not be used, because it has yet to load a snapshot or a checkpoint. */
     public boolean isLoading() {
         return parts.applier().isLoading();
     }
@@ -80,6 +81,26 @@ public final class ExtensionHost {
     /** Whether the state machine can be used, and reflects the entries up to this index. */
     boolean hasApplied(long index) {
         return !isLoading() && replica.appliedIndex() >= index;
+    }
+
+    /** See {@link ExternalState#onReadFailure}. */
+    public boolean onReadFailure(Throwable cause) {
+        return parts.applier().external().onReadFailure(cause);
+    }
+
+    /**
+     * Sends a learner no more entries, but a snapshot, which it installs whatever its log has. Only a task of
+     * {@link #execute} may call this.
+     *
+     * @return the entry that the snapshot will have, for which the caller must {@linkplain Replica#takeSnapshot ask}
+     *     once it is applied; 0 if that is not possible now
+     */
+    public long resendState(Member learner) {
+        return new SnapshotEvents(core()).onSnapshotNeeded(now(), learner);
+    }
+
+    Ports ports() {
+        return ports;
     }
 
     /** Reports the proposals of an ended leadership as unknown, because their results will not be computed here. */

@@ -37,9 +37,27 @@ public interface ExternalState extends ReplicaExtension {
         return false;
     }
 
-    /** Whether the last checkpoint of this state has failed its verification, however long ago. */
+    /** Whether this state or its last checkpoint has proved damaged, however long ago. */
     default boolean hasFailedVerification() {
         return false;
+    }
+
+    /**
+     * Since when this state has been damaged, and waits for its replacement; {@link Long#MAX_VALUE} if it does not. The
+     * state machine is not used meanwhile.
+     */
+    default long abandonedSinceNanos() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Another extension could not read this state. Returns whether it will be replaced, so that no halt is needed. */
+    default boolean onReadFailure(Throwable cause) {
+        return false;
+    }
+
+    /** Verifies the next small part of this state, and then reports whether the pass has more parts. */
+    default void scrub(Consumer<Boolean> listener) {
+        listener.accept(false);
     }
 
     /** Since when a call that changes this state has not returned; {@link Long#MAX_VALUE} if there is none. */

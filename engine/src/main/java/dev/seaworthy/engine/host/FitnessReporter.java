@@ -54,10 +54,13 @@ final class FitnessReporter implements ReplicaExtension {
         return host.now() >= hungFromNanos();
     }
 
+    /** A database that was abandoned counts as hung at once. */
     private long hungFromNanos() {
-        return after(
-                host.replica().databaseBusySinceNanos(),
-                HUNG_TIMEOUTS * host.limits().electionTimeoutMaxNanos());
+        return Math.min(
+                host.replica().parts().applier().external().abandonedSinceNanos(),
+                after(
+                        host.replica().databaseBusySinceNanos(),
+                        HUNG_TIMEOUTS * host.limits().electionTimeoutMaxNanos()));
     }
 
     /** A long command is no reason for a leader to leave, because its successor has to apply that, too. */

@@ -116,7 +116,12 @@ public final class Replica {
         leadership = new LeadershipEvents(core);
         core.reportProbesTo(ports.observer()::onProbe);
         CatchUpReads catchUp = new CatchUpReads(ports, outbox, core, logReads);
-        changes = new RequestedChanges(core, ports.observer(), waiting.changes(), conditions);
+        changes = new RequestedChanges(
+                core,
+                ports.observer(),
+                waiting.changes(),
+                conditions,
+                ReplicaExtension.find(extensions, PromotionCheck.class));
         parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
         applyLoop = new ApplyLoop(options, ports, core, parts);

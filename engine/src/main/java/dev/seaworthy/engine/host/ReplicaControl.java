@@ -63,12 +63,12 @@ public final class ReplicaControl {
         return replica.leadership().accepts(member, own, now);
     }
 
-    /** Whether an entry has waited so long for the database that this replica cannot lead. */
+    /** Whether this replica cannot lead, because its database is abandoned, or an entry has long waited for it. */
     public boolean hasHungDatabase() {
         return replica.hasHungDatabase();
     }
 
-    /** Whether the state machine must not be used, because it has yet to load a snapshot. */
+    /** Whether the state machine must not be used, because it has yet to load a snapshot or a checkpoint. */
     public boolean isLoading() {
         return replica.parts().applier().isLoading();
     }

@@ -47,6 +47,9 @@ public interface ReplicaObserver {
      */
     default void onStalled(boolean stalled) {}
 
+    /** The file of the current snapshot has proved damaged. The replica writes another one from its state. */
+    default void onSnapshotDamaged(SnapshotMeta snapshot) {}
+
     /** The replica has learned that a member, possibly this one, differs from others. */
     default void onDivergence(Divergence divergence) {}
 

@@ -10,11 +10,13 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Membership changes that the core has not accepted yet. A change waits until enough of its voters have answered a roll
  * call, for at most {@link RaftCore#rollCallTimeoutNanos}: if one of them had failed a moment ago, the new
- * configuration might never elect a leader. Not thread safe.
+ * configuration might never elect a leader. It also waits until the digests of its new voters have agreed, because the
+ * replicas that it removes are deleted. Not thread safe.
  */
 final class RequestedChanges {
     private record Requested(
@@ -24,14 +26,21 @@ final class RequestedChanges {
     private final ReplicaObserver observer;
     private final PendingChanges accepted;
     private final ConditionTracker conditions;
+    private final Optional<PromotionCheck> promotions;
     private final ArrayDeque<Requested> requested = new ArrayDeque<>();
 
     /** @param accepted takes the changes that the core accepts */
-    RequestedChanges(RaftCore core, ReplicaObserver observer, PendingChanges accepted, ConditionTracker conditions) {
+    RequestedChanges(
+            RaftCore core,
+            ReplicaObserver observer,
+            PendingChanges accepted,
+            ConditionTracker conditions,
+            Optional<PromotionCheck> promotions) {
         this.core = core;
         this.observer = observer;
         this.accepted = accepted;
         this.conditions = conditions;
+        this.promotions = promotions;
     }
 
     void add(long nowNanos, MembershipChange change, ProposalOutcome.Listener listener) {
@@ -51,22 +60,47 @@ final class RequestedChanges {
     }
 
     private boolean isDecided(long nowNanos, Requested next) {
+        List<Member> unconfirmed = unconfirmed(nowNanos, next);
+        // No member has answered the last of all roll calls, so the core checks everything else, and then refuses.
+        long rollCall = unconfirmed.isEmpty() ? next.rollCall() : Long.MAX_VALUE;
         Admission admission = needsHaltingVoter(next.change().target())
                 ? new Admission(0, Reason.VOTERS_MISSING)
-                : core.onChangeMembership(nowNanos, next.change(), next.rollCall());
+                : core.onChangeMembership(nowNanos, next.change(), rollCall);
         if (admission.isAccepted()) {
             accepted.add(admission.number(), next.change().target(), next.listener());
         } else if (admission.refusal() == Reason.VOTERS_MISSING
                 && nowNanos - next.askedNanos()
-                        < core.rollCallTimeoutNanos(next.change().target())) {
+                        < Math.max(
+                                core.rollCallTimeoutNanos(next.change().target()),
+                                unconfirmed.isEmpty()
+                                        ? 0
+                                        : promotions.orElseThrow().timeoutNanos())) {
             return false;
+        } else if (admission.refusal() == Reason.VOTERS_MISSING && !unconfirmed.isEmpty()) {
+            refuse(
+                    next,
+                    Reason.NOT_CAUGHT_UP,
+                    "the digest of node " + unconfirmed.get(0).nodeId() + " has not agreed with those of the voters");
         } else {
-            Reason reason = admission.refusal();
-            observer.onRefused(reason);
-            next.listener()
-                    .onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), detail(nowNanos, next, reason)));
+            refuse(next, admission.refusal(), detail(nowNanos, next, admission.refusal()));
         }
         return true;
+    }
+
+    private void refuse(Requested refused, Reason reason, String detail) {
+        observer.onRefused(reason);
+        refused.listener().onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), detail));
+    }
+
+    /** The learners that the change would promote, although their states are not known to be right. */
+    private List<Member> unconfirmed(long nowNanos, Requested next) {
+        if (promotions.isEmpty() || core.role() != RoleName.LEADER) {
+            return List.of();
+        }
+        return next.change().target().voters().stream()
+                .filter(core.configuration().learners()::contains)
+                .filter(it -> !promotions.get().permits(it, nowNanos - next.askedNanos()))
+                .toList();
     }
 
     /** A replica that has diverged still answers roll calls, or leads, until it has saved that verdict and halts. */

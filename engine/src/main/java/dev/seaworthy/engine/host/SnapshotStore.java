@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import java.io.InputStream;
+import java.util.function.Consumer;
 
 /**
  * The snapshots of one replica. All methods except {@link #open} return at once; the runtime reports their results
@@ -45,6 +46,17 @@ public interface SnapshotStore {
      * @param bytes the size of the chunk
      */
     void read(SnapshotMeta snapshot, long offset, int bytes);
+
+    /**
+     * Verifies a part of a durable snapshot in the background. Unlike in {@link #read}, damage does not fail the
+     * storage.
+     *
+     * @param listener gets whether the part is sound, on the replica's thread while that handles its inputs
+     * @return false, as by default, if the store verifies nothing; the listener is then not called
+     */
+    default boolean scrub(SnapshotMeta snapshot, long offset, int bytes, Consumer<Boolean> listener) {
+        return false;
+    }
 
     /** Stores a chunk of a snapshot sent by the leader. Chunks arrive in order; offset 0 starts over. */
     void receive(SnapshotMeta snapshot, long offset, byte[] content);

@@ -64,6 +64,14 @@ public sealed interface StorageResult extends Consumer<Replica> {
         }
     }
 
+    /** Answers {@link SnapshotStore#scrub}. */
+    record Scrubbed(Consumer<Boolean> listener, boolean sound) implements StorageResult {
+        @Override
+        public void accept(Replica replica) {
+            replica.execute(() -> listener.accept(sound));
+        }
+    }
+
     /** See {@link Replica#diskCondition}. */
     record ConditionChanged(DiskCondition condition) implements StorageResult {
         @Override

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.machine;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -14,7 +15,7 @@ import java.util.OptionalLong;
  * <p>{@link #query} is called by several threads at once, also during a batch, and must see exactly the committed
  * transactions. All other methods are called one at a time, and not on the replica's thread, so they may block. If one
  * of them throws, except {@link #checkpoint}, the member halts without committing the batch. {@link #verifyCheckpoint}
- * has its own rules.
+ * and {@link #scrub} have their own rules, and so has an exception that is a {@link DataCorruption}.
  */
 public interface DurableStateMachine extends CommandHandler {
     /** Opens the database: when a member starts, and when it installs a checkpoint. */
@@ -94,6 +95,19 @@ public interface DurableStateMachine extends CommandHandler {
      * @param directory the checkpoint, which may be another member's; no file in it may be changed or added
      */
     default void verifyCheckpoint(Path directory) throws Exception {}
+
+    /**
+     * Reads about a megabyte of the database with its integrity check, so that damage is found while other members have
+     * intact copies. By default, reads nothing. A pass begins once a day, and makes at most one call a second. May run
+     * concurrently with batches and queries. An exception ends the pass, and should be a {@link DataCorruption} if it
+     * proves damage.
+     *
+     * @param position an empty array in the first call of a pass; afterwards, what the previous call has returned
+     * @return where to continue; empty at the end of the database
+     */
+    default Optional<byte[]> scrub(byte[] position) throws Exception {
+        return Optional.empty();
+    }
 
     /**
      * Whether checkpoints consist mostly of hard links, as RocksDB's do. Otherwise, which is the default, a checkpoint

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.digest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.condition.Divergence.Kind;
@@ -156,6 +157,59 @@ class DigestJudgeTest {
         members = Configuration.ofVoters(List.of(member(1), member(2)));
 
         assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void learnerThatDiffersGetsOneSnapshotAndThenHalts() {
+        members = members.withLearner(member(4));
+        states(10, RIGHT, RIGHT, RIGHT, 7);
+        assertEquals(List.of(Verdict.REPORTED), verdicts());
+        assertFalse(judge.confirms(member(4), 10, 100));
+        assertEquals(List.of(member(4)), judge.learnersToCorrect());
+        judge.onSnapshotDue(member(4), 25);
+        states(20, RIGHT, RIGHT, RIGHT, 7);
+        assertEquals(List.of(Verdict.REPORTED), verdicts());
+        assertEquals(List.of(), judge.learnersToCorrect());
+        states(30, RIGHT, RIGHT, RIGHT, 7);
+        assertEquals(List.of(Verdict.HALTED), verdicts());
+    }
+
+    @Test
+    void learnerThatAgreesAfterItsSnapshotIsConfirmed() {
+        members = members.withLearner(member(4));
+        states(10, RIGHT, RIGHT, RIGHT, 7);
+        states(20, RIGHT, RIGHT, RIGHT);
+        restoredIndex = 15;
+        report(4, 20, RIGHT, RIGHT);
+        assertEquals(List.of(), findings());
+        assertTrue(judge.confirms(member(4), 20, 0));
+        assertFalse(judge.confirms(member(4), 21, 100), "it has not been compared that far");
+    }
+
+    @Test
+    void withoutAMajorityThatCanCompareOneVoterConfirmsALearnerInTheEnd() {
+        members = members.withLearner(member(4));
+        states(10, RIGHT);
+        assertFalse(judge.confirms(member(4), 10, 3), "it has not reported");
+        report(4, 10, RIGHT, RIGHT);
+        assertFalse(judge.confirms(member(4), 10, 2));
+        assertTrue(judge.confirms(member(4), 10, 3));
+
+        states(20, RIGHT);
+        report(4, 20, RIGHT, 7);
+        assertFalse(judge.confirms(member(4), 10, 3));
+        now += 3;
+        assertEquals(List.of(Verdict.NO_MAJORITY, Verdict.NO_MAJORITY), verdicts());
+        assertEquals(List.of(member(4)), judge.learnersToCorrect());
+    }
+
+    @Test
+    void learnerWithAnotherDigestVersionIsConfirmedInTheEnd() {
+        members = members.withLearner(member(4));
+        states(10, RIGHT, RIGHT, RIGHT);
+        version = 2;
+        report(4, 10, RIGHT, 7);
+        assertTrue(judge.confirms(member(4), 10, 3));
     }
 
     private void states(long index, int... byNode) {

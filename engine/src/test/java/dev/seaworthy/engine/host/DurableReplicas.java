@@ -279,6 +279,11 @@ final class DurableReplicas {
         public void install() {}
 
         @Override
+        public Path installOverDamaged() {
+            return NONE;
+        }
+
+        @Override
         public void delete(Path directory) {}
     }
 }

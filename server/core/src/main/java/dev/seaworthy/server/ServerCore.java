@@ -105,7 +105,7 @@ public final class ServerCore implements ReplicaService {
             extensions.addAll(ApplicationRuntime.extensions(
                     store.application(), CompositeStateMachine.APPLICATION, ports.epochMillis(), ports.evaluation()));
         }
-        digests.ifPresent(extensions::add);
+        extensions.addAll(DigestChecker.addTo(List.of(), digests));
     }
 
     @Override

@@ -28,6 +28,32 @@ public class ForwardingEvaluator implements Evaluator {
                 };
     }
 
+    /** A query that runs an action on its worker first. */
+    public static Query before(Runnable action, Query query) {
+        return new Query() {
+            @Override
+            public byte[] answer() {
+                action.run();
+                return query.answer();
+            }
+
+            @Override
+            public long progress() {
+                return query.progress();
+            }
+
+            @Override
+            public void cancel() {
+                query.cancel();
+            }
+
+            @Override
+            public byte[] timeOut() {
+                return query.timeOut();
+            }
+        };
+    }
+
     /** A query that ends at once, as every job of the simulator does. */
     public static Query queryOf(Supplier<byte[]> answer) {
         return new Query() {

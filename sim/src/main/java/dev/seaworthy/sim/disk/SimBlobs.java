@@ -35,6 +35,7 @@ public final class SimBlobs {
 
     private Handle handle;
     private boolean failsRead;
+    private boolean flipsReads;
     private int failsAfter = -1;
     private boolean full;
     private boolean lacksDescriptors;
@@ -170,6 +171,11 @@ public final class SimBlobs {
         durablyNamed.clear();
     }
 
+    /** Sets whether every read returns one wrong bit, while the stored bytes stay right. */
+    public void setFlipsReads(boolean flips) {
+        flipsReads = flips;
+    }
+
     /** Damages a blob by flipping one bit, counted from the first bit of the first byte. */
     public void flipBit(String name, long what) {
         Blob blob = named.get(name);
@@ -283,7 +289,11 @@ public final class SimBlobs {
                 throw new StoreException("blob " + name + " of " + blob.bytes.length + " bytes has no " + bytes
                         + " bytes from byte " + offset + " on");
             }
-            return Arrays.copyOfRange(blob.bytes, (int) offset, (int) offset + bytes);
+            byte[] read = Arrays.copyOfRange(blob.bytes, (int) offset, (int) offset + bytes);
+            if (flipsReads && bytes > 0) {
+                SimDisk.flipBit(read, 0);
+            }
+            return read;
         }
 
         @Override

@@ -9,11 +9,13 @@ import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.engine.durable.StateWorkers;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.Variation;
+import dev.seaworthy.sim.service.DamageOracle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -82,6 +84,9 @@ public final class DurableNode {
     /** The job of the write lane that has yet to run; null if there is none. */
     private Runnable pendingWrite;
 
+    /** Whether the running job was submitted after the replica had reported damage. */
+    private boolean isLateJob;
+
     // Null except while a process ends.
     private Interruption interruption;
     private FileImage beforeCommit;
@@ -130,8 +135,28 @@ public final class DurableNode {
         return application;
     }
 
+    private DamageOracle damage() {
+        return host.service().damage();
+    }
+
+    /** A call reads the database in a directory, and fails if it meets a damaged block. */
+    void onAccess(Path directory, DamageOracle.Access access) {
+        if (isLateJob && access != DamageOracle.Access.OPEN) {
+            damage().report("USED_AGAIN", Sentence.node(host.id()), " uses a database that it knows to be damaged");
+        }
+        if (directory.equals(disk.files.current()) && disk.installing() == null) {
+            damage().onAccess(host.id(), access);
+        }
+    }
+
     private DurableStateMachine open(Path directory) throws Exception {
+        onAccess(directory, DamageOracle.Access.OPEN);
         FileImage files = FileImage.read(directory);
+        if (directory.equals(disk.files.checkpoint(0))) {
+            instance = new MonitoredDatabase(this, reference, directory);
+            instance.checkOpened(files, Opening.ON_EMPTY_DISK, 0, 0);
+            return instance;
+        }
         boolean hasOtherFiles = directory.equals(disk.files.incoming())
                 ? !disk.files.list(directory).equals(fetched.items())
                 : disk.installing() != null
@@ -159,10 +184,13 @@ public final class DurableNode {
             pendingWrite = work;
             host.onEvent(TriggerEvent.DATABASE_WRITING);
         }
+        boolean isLate = damage().isAbandoned(host.id());
         host.later(lane, () -> {
             pendingWrite = writes ? null : pendingWrite;
             ranOnFullDisk.put(lane, host.usableBytes() < Long.MAX_VALUE);
+            isLateJob = isLate;
             work.run();
+            isLateJob = false;
             host.later(lane, () -> {
                 if (writes && disk.installing() != null) {
                     disk.endInstall();
@@ -252,6 +280,7 @@ public final class DurableNode {
             host.trace("stops between apply and commit");
         }
         close();
+        damage().onProcessEnded(host.id());
         left = powerFails ? left.afterPowerFailure(draws) : left;
         disk.reset(host.has(Variation.LEFTOVER_FILES) && draws.percent(50) ? left.withLeftovers(draws) : left);
         pendingWrite = null;
@@ -262,6 +291,7 @@ public final class DurableNode {
     /** The machine, which is down, gets an empty disk. */
     public void wipe() {
         disk.reset(new StateDisk.State(FileImage.EMPTY, FileImage.EMPTY, FileImage.EMPTY));
+        damage().onReplaced(host.id());
         copies.clear();
         syncedIndex = 0;
         opening = Opening.ON_EMPTY_DISK;
@@ -306,7 +336,8 @@ public final class DurableNode {
 
     /** Whether files of one of its own checkpoints exist. */
     public boolean hasCheckpoint() {
-        return Workspace.hasCheckpoint(disk.files);
+        // The empty database that stands in for a damaged one is among them.
+        return Workspace.hasCheckpoint(disk.files) && !damage().hasMet(host.id());
     }
 
     /** Closes the database if it is open, or reports a violation. */
@@ -365,7 +396,28 @@ public final class DurableNode {
         }
 
         @Override
+        public void onInstalled(Manifest manifest) {
+            if (damage().isAbandoned(host.id())
+                    && !Files.exists(disk.files.current().resolveSibling("damaged"))) {
+                damage().report("NOT_KEPT", Sentence.node(host.id()), " has deleted its damaged database");
+            }
+            damage().onReplaced(host.id());
+            host.service().divergences().onReplaced(host.id());
+        }
+
+        @Override
+        public void onDamaged(String action, DataCorruption found) {
+            host.trace("gives up its damaged database");
+            damage().onAbandoned(host.id());
+        }
+
+        @Override
         public void onFailure(String action, Throwable cause, boolean fatal) {
+            if (!fatal
+                    && action.endsWith(" a checkpoint")
+                    && DataCorruption.in(cause).isPresent()) {
+                return;
+            }
             if (fatal && database() != null) {
                 instance.explainFailure(database().lastCommand(), cause);
             }

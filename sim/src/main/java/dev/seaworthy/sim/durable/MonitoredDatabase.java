@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.Database;
+import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.sim.application.Callback;
@@ -12,9 +13,13 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Variation;
+import dev.seaworthy.sim.service.DamageOracle.Access;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** One instance on a node, which is compared with the reference at every call. Not thread safe. */
 final class MonitoredDatabase extends RecordedDatabase {
@@ -154,6 +159,7 @@ final class MonitoredDatabase extends RecordedDatabase {
         checkBatch(last);
         checkQueryDuringBatch(last);
         node.beforeCommit();
+        node.onAccess(directory, Access.COMMIT);
         node.host.onCalled(Callback.COMMIT);
         super.commit(slot, record);
         index = last;
@@ -207,15 +213,35 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public Evaluator evaluator() {
-        return ForwardingEvaluator.aroundQueries(super.evaluator(), query -> {
-            node.host.onCalled(Callback.QUERY);
-            return query.get();
-        });
+        Evaluator inner = super.evaluator();
+        return inner == null
+                ? null
+                : new ForwardingEvaluator(inner) {
+                    @Override
+                    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+                        Batch begun = inner.begin(basis, failures);
+                        return new ForwardingBatch(() -> begun) {
+                            @Override
+                            public void open(List<Pending> pending) {
+                                super.open(pending);
+                                node.onAccess(directory, Access.EVALUATION);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                        node.host.onCalled(Callback.QUERY);
+                        Query prepared = inner.prepare(query, failures);
+                        return ForwardingEvaluator.before(() -> node.onAccess(directory, Access.QUERY), prepared);
+                    }
+                };
     }
 
     @Override
     public byte[] query(byte[] query) throws Exception {
         node.host.onCalled(Callback.QUERY);
+        node.onAccess(directory, Access.QUERY);
         diagnosis.onQuery(query);
         byte[] answer = super.query(query.clone());
         lastQuery = query;
@@ -240,6 +266,7 @@ final class MonitoredDatabase extends RecordedDatabase {
     @Override
     public void sync() throws Exception {
         node.host.onCalled(Callback.SYNC);
+        node.onAccess(directory, Access.SYNC);
         super.sync();
         node.onDatabaseSynced(index);
         checkpoints.checkUnchanged();
@@ -263,8 +290,15 @@ final class MonitoredDatabase extends RecordedDatabase {
         openWriters.put(target, writer);
         return () -> {
             openWriters.remove(target).write();
+            node.onAccess(directory, Access.CHECKPOINT);
             checkpoints.onComplete(target, pinnedIndex);
         };
+    }
+
+    @Override
+    public Optional<byte[]> scrub(byte[] position) throws Exception {
+        node.onAccess(directory, Access.SCRUB);
+        return super.scrub(position);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.Variation;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.storage.thread.SpaceBudget;
 
 /** What a simulated machine provides for its database. */
@@ -13,6 +14,9 @@ public interface NodeHost {
 
     /** The number of the node. */
     int id();
+
+    /** The service of the group to which the database belongs. */
+    ServiceModel service();
 
     /** Runs an action after the duration of a step of a job, unless the process ends first. */
     void later(StateWorkers.Lane lane, Runnable action);

@@ -5,6 +5,7 @@ import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.application.CallRecorder;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A durable state machine whose calls are recorded. Not thread safe. */
@@ -47,6 +48,11 @@ class RecordedDatabase extends CallRecorder implements DurableStateMachine {
     @Override
     public void verifyCheckpoint(Path directory) throws Exception {
         machine.verifyCheckpoint(directory);
+    }
+
+    @Override
+    public Optional<byte[]> scrub(byte[] position) throws Exception {
+        return machine.scrub(position);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.Variation;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.util.function.Consumer;
@@ -118,6 +119,11 @@ public final class DurableReplica implements NodeHost {
     @Override
     public int id() {
         return machine.id;
+    }
+
+    @Override
+    public ServiceModel service() {
+        return group.service.model;
     }
 
     @Override

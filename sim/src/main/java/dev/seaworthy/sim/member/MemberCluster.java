@@ -264,6 +264,15 @@ public final class MemberCluster implements Cluster {
             malformedCommands.propose(fault.id());
         } else if (fault.kind() == FaultKind.DIVERGE) {
             service.divergences().inject(node, fault);
+        } else if (fault.kind() == FaultKind.DAMAGED_BLOCK
+                && node != 0
+                && node(node).hasDatabase()) {
+            service.damage().inject(node, fault);
+        } else if (fault.kind() == FaultKind.DAMAGED_BLOCK
+                && node != 0
+                && node(node).isUp()
+                && node(node).isNewest()) {
+            node(node).storage.damageSnapshot();
         }
     }
 

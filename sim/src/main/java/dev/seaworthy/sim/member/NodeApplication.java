@@ -30,6 +30,7 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.Variation;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.SimEvaluation;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -197,6 +198,11 @@ final class NodeApplication implements NodeHost {
     }
 
     @Override
+    public ServiceModel service() {
+        return cluster.service;
+    }
+
+    @Override
     public void later(StateWorkers.Lane lane, Runnable action) {
         DiskSpec disk = world.scenario().disk();
         long meanNanos = lane == StateWorkers.Lane.CHECKPOINT ? disk.snapshotMeanNanos() : disk.readMeanNanos();
@@ -273,7 +279,7 @@ final class NodeApplication implements NodeHost {
     public void onEvent(TriggerEvent event) {
         if (event == TriggerEvent.CHECKPOINT_FETCHING) {
             cluster.service.monitor().onChunk(id());
-            if (node.core().term() != snapshotTerm) {
+            if (node.core().term() != snapshotTerm && !service().damage().hasMet(id())) {
                 // That leader may need this member before it can apply as much, so both could wait forever.
                 world.report(
                         "Checkpoint",

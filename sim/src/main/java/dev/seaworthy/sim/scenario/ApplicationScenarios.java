@@ -152,6 +152,13 @@ public final class ApplicationScenarios {
                     null,
                     3 * plan.electionNanos());
         }
+        if (dice.chance(50)) {
+            plan.on(
+                    new Trigger(TriggerEvent.DATABASE_WRITING, 0, dice.between(1, 60), 0),
+                    FaultKind.DAMAGED_BLOCK,
+                    null,
+                    1);
+        }
     }
 
     private void impairDatabase(long forNanos) {

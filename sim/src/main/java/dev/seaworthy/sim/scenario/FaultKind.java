@@ -122,7 +122,12 @@ public enum FaultKind {
      * From its next command on, a process has another digest of its state than all others, or has one other result.
      * Clients do not see the difference. Strikes only if the replicas compare digests.
      */
-    DIVERGE;
+    DIVERGE,
+    /**
+     * A block of a database fails its checksum from now on, in some kinds of calls, while two other voters exist.
+     * Without a database, a block of a member's snapshot does so when it is scrubbed. Only a repair ends it.
+     */
+    DAMAGED_BLOCK;
 
     /** Whether it is drawn only together with the circumstances that it needs. */
     boolean isAimed() {
@@ -131,7 +136,8 @@ public enum FaultKind {
                 || this == LOSE_FILES
                 || this == LOW_SPACE
                 || this == ROLLBACK
-                || this == DIVERGE;
+                || this == DIVERGE
+                || this == DAMAGED_BLOCK;
     }
 
     /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */

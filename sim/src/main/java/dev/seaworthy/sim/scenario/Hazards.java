@@ -112,6 +112,7 @@ public final class Hazards {
                     SLOW_DATABASE,
                     LOSE_FILES,
                     ROLLBACK,
+                    DAMAGED_BLOCK,
                     LOW_SPACE -> "disk";
             case CLOCK_JUMP -> "clock";
             case IDLE, READ_ONLY, MALFORMED_COMMANDS -> "clients";

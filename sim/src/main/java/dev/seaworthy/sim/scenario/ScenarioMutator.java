@@ -101,6 +101,7 @@ final class ScenarioMutator {
                     LOSE_FILES,
                     ROLLBACK,
                     DIVERGE,
+                    DAMAGED_BLOCK,
                     LOW_SPACE -> kind;
         };
     }

@@ -13,6 +13,7 @@ final class SilentFaults {
     private static final int DIVERGING_PERCENT = 35;
     private static final int OTHER_DIGEST_PERCENT = 10;
     private static final int ROLLBACK_PERCENT = 20;
+    private static final int DAMAGING_PERCENT = 50;
     private static final long SHORTEST_NANOS = 100_000;
 
     private final DrawSequence draws;
@@ -56,6 +57,16 @@ final class SilentFaults {
                     draws.between(1, healNanos / 2),
                     null,
                     draws.between(SHORTEST_NANOS, Math.min(healNanos / 2, 4 * timeoutNanos))));
+        }
+        if (digestNanos != null && draws.percent(DAMAGING_PERCENT)) {
+            faults.add(new Fault(
+                    firstId + faults.size(),
+                    FaultKind.DAMAGED_BLOCK,
+                    null,
+                    draws.between(1, nodes),
+                    draws.between(1, healNanos - 1),
+                    null,
+                    SHORTEST_NANOS));
         }
         return faults;
     }

@@ -22,7 +22,11 @@ public enum Variation {
     /** Some jobs that run the rules of a service wait long for a worker. */
     SLOW_RULES(30),
     /** The operator does not promote a new host while the catalog has enough voters. */
-    LEARNER_HOSTS(60);
+    LEARNER_HOSTS(60),
+    /** Replicas that compare digests also scrub their snapshots and databases, every few intervals. */
+    SCRUBS(60),
+    /** A new replica that compares digests gets another state from old commands than the voters have got. */
+    DIFFERENT_REPLAYS(40);
 
     private final int percent;
 

@@ -6,18 +6,23 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -27,20 +32,27 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
  * Makes replicas of one group differ, and checks both directions of the comparison: every reported divergence was
- * injected, within the entries that it names, and every injected one is reported while all members serve.
+ * injected, within the entries that it names, and every injected one is reported while all members serve. A learner
+ * that differs only through its replay neither votes nor halts, but gets the state of the others.
  */
 public final class DivergenceOracle {
     private static final String DIVERGENCE = "Divergence";
+    private static final int SCRUB_INTERVALS = 5;
 
     private final World world;
     private final ServiceModel model;
     private final Map<Integer, Source> current = new TreeMap<>();
     private final List<Source> diverged = new ArrayList<>();
     private final Set<Divergence> reported = new LinkedHashSet<>();
+
+    /** The members that have applied a command. Only their first process can replay differently. */
+    private final Set<Member> begun = new TreeSet<>();
+
     private long restoredNanos;
 
     /** Whether a voter that differs may have been a majority alone. */
@@ -57,7 +69,14 @@ public final class DivergenceOracle {
         return new DigestOptions(
                 draws.oneOf(List.of(DivergencePolicy.values())),
                 Objects.requireNonNullElse(world.scenario().replica().digestNanos(), 0L),
-                false);
+                false,
+                scrubNanos(world.scenario()));
+    }
+
+    /** The period of the scrub; 0 if there is none. */
+    public static long scrubNanos(Scenario scenario) {
+        Long intervalNanos = scenario.replica().digestNanos();
+        return intervalNanos != null && scenario.replica().has(Variation.SCRUBS) ? SCRUB_INTERVALS * intervalNanos : 0;
     }
 
     /** Returns the source for a replica that starts. */
@@ -68,8 +87,46 @@ public final class DivergenceOracle {
     }
 
     /** A replica has skipped entries, so it cannot compare the results of its current window. */
-    public void onRestored() {
+    private void onRestored() {
         restoredNanos = world.now();
+    }
+
+    /** The replica of a node has loaded a snapshot. */
+    public void onRestored(int node) {
+        onRestored();
+        if (current.containsKey(node)) {
+            current.get(node).mayReplay = false;
+        }
+        if (!model.replicas.hasDatabase(node)) {
+            onReplaced(node);
+        }
+    }
+
+    /** The replica of a node has got the state of another, which ends a difference that its replay has caused. */
+    public void onReplaced(int node) {
+        Source source = current.get(node);
+        if (source != null && source.isOfReplay) {
+            source.isCorrected = true;
+        }
+    }
+
+    /** A leader has appended an entry. Returns whether that may begin the correction of a learner. */
+    public boolean onLed(int leader, LogEntry entry) {
+        if (entry.kind() == EntryKind.CONFIGURATION) {
+            for (Member voter : ConfigurationCodec.decode(entry.payload()).voters()) {
+                Source source = current.get((int) voter.nodeId());
+                if (source != null && model.runs(voter) && source.isOfReplay && !source.isCorrected) {
+                    report(
+                            "PROMOTED",
+                            Sentence.node(leader),
+                            " lets ",
+                            Sentence.node(source.node),
+                            " vote, although its state has differed since ",
+                            Sentence.index(source.index));
+                }
+            }
+        }
+        return entry.kind() == EntryKind.NOOP && !reported.isEmpty();
     }
 
     /** Makes the running replica of a node differ from its next command on. */
@@ -80,6 +137,7 @@ public final class DivergenceOracle {
                 && world.scenario().replica().digestNanos() != null
                 && model.replicas.runsNewestRelease(node)) {
             boolean comparesAllStates = world.scenario().replica().otherDigestNode() == null;
+            source.mayReplay = false;
             source.kind = fault.id() % 3 == 0 || !comparesAllStates ? Divergence.Kind.RESULTS : Divergence.Kind.STATE;
         }
     }
@@ -108,6 +166,9 @@ public final class DivergenceOracle {
                     Sentence.node(node),
                     " halts against its policy, without a verdict, or without a mark");
         }
+        if (current.get(node).isOfReplay && diverged.stream().allMatch(it -> it.isOfReplay)) {
+            report("NOT_CORRECTED", Sentence.node(node), " halts, although a snapshot would have corrected its state");
+        }
         current.get(node).halted = true;
         world.disturbances().occur(node);
     }
@@ -115,6 +176,10 @@ public final class DivergenceOracle {
     /** A replica has applied an entry. */
     public void onApplied(int node, LogEntry entry, boolean startedAsDiverged) {
         Source source = current.get(node);
+        if (source != null && entry.kind() == EntryKind.COMMAND && replaysDifferently(source, entry)) {
+            source.isOfReplay = true;
+            source.kind = Divergence.Kind.STATE;
+        }
         if (source != null && source.kind != null && entry.kind() == EntryKind.COMMAND) {
             // The fault strikes even if the replica never asks for digests.
             source.addEffects(entry.index(), new Digest());
@@ -122,6 +187,28 @@ public final class DivergenceOracle {
         if (startedAsDiverged && source.policy != DivergencePolicy.REPORT) {
             report("RUNS_AGAIN", Sentence.node(node), " has halted for a divergence, but runs after a restart");
         }
+    }
+
+    /** Whether this is the first command of a new replica, older than its admission, and all can compare its state. */
+    private boolean replaysDifferently(Source source, LogEntry command) {
+        Replica replica = model.replicas.replica(source.node);
+        if (!world.scenario().replica().has(Variation.DIFFERENT_REPLAYS)
+                || replica == null
+                || !begun.add(replica.core().self())) {
+            return false;
+        }
+        Oracles oracles = model.replicas.oracles();
+        return source.mayReplay
+                && source.policy != DivergencePolicy.REPORT
+                && source.real.state() != null
+                && world.scenario().replica().digestNanos() != null
+                && world.scenario().replica().otherDigestNode() == null
+                && model.allRunNewestRelease()
+                && oracles.committedConfiguration()
+                        .learners()
+                        .contains(replica.core().self())
+                && !oracles.configurationAt(command.index())
+                        .contains(replica.core().self());
     }
 
     private void awaitReport(Source source) {
@@ -132,7 +219,10 @@ public final class DivergenceOracle {
                 TimeBound.REMEDY.units() * intervalNanos + 2 * model.callNanos() + world.now() - source.sinceNanos;
         world.checkBeforeEnd(waitNanos, () -> {
             Replica replica = model.replicas.replica(source.node);
-            if (replica == null || !source.equals(current.get(source.node))) {
+            if (source.isCorrected) {
+                world.judges(Check.DIVERGENCE_IS_REPORTED, null);
+                return;
+            } else if (replica == null || !source.equals(current.get(source.node))) {
                 world.judges(Check.DIVERGENCE_IS_REPORTED, source.halted ? null : "the process has ended");
                 return;
             }
@@ -187,6 +277,14 @@ public final class DivergenceOracle {
         private long sinceNanos;
         private boolean halted;
 
+        /** False once it has loaded a snapshot, or has another fault. */
+        private boolean mayReplay = true;
+
+        /** Whether only its replay has made it differ, and whether it has got another state since. */
+        private boolean isOfReplay;
+
+        private boolean isCorrected;
+
         Source(int node, DigestSource real, DivergencePolicy policy) {
             this.node = node;
             this.real = real;
@@ -196,7 +294,7 @@ public final class DivergenceOracle {
         @Override
         public StateDigest state() {
             StateDigest state = real.state();
-            return state != null && (index > 0 && kind == Divergence.Kind.STATE || hasOtherVersion())
+            return state != null && (index > 0 && kind == Divergence.Kind.STATE && !isCorrected || hasOtherVersion())
                     ? new StateDigest(state.high(), state.low() + node)
                     : state;
         }

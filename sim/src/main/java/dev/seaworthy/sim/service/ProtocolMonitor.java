@@ -124,11 +124,15 @@ public final class ProtocolMonitor implements ReplicaObserver {
     /** @param turn counts turns across processes, so that short ones are forked, too */
     public void onTurnEnded(long turn) {
         Replica replica = owner.replica();
-        stalls.onTurnEnded(replica, clock.now(), oracles.committedIndex());
+        stalls.onTurnEnded(
+                replica,
+                clock.now(),
+                oracles.committedIndex(),
+                owner.service().damage().hasMet(node));
         if (turn % TURNS_PER_FORK == 0) {
             ForkOracle.check(node, replica.core(), sink);
         }
-        if (!replica.core().isHalted()) {
+        if (!replica.core().isHalted() && !owner.service().damage().hasMet(node)) {
             snapshotSchedule.ran();
         }
         conformance.onTurnEnded(replica.nextDeadlineNanos());
@@ -155,6 +159,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
         oracles.onAppended(node, entry);
         if (owner.triggers().isLeading()) {
             oracles.onLed(node, entry, clock.now());
+            if (owner.service().divergences().onLed(node, entry)) {
+                snapshotSchedule.repairs();
+            }
         }
         owner.onAppended(entry);
     }
@@ -215,7 +222,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
     public void onRestored(SnapshotMeta snapshot) {
         tracer.onRestored(snapshot);
         progress.onApplied(node, snapshot.last().index());
-        owner.service().divergences().onRestored();
+        owner.service().divergences().onRestored(node);
         StateDigest state = owner.stateAt(snapshot.last().index());
         oracles.onRestored(node, snapshot, state.high(), state.low());
         restoredBytes = snapshot.bytes();
@@ -238,6 +245,11 @@ public final class ProtocolMonitor implements ReplicaObserver {
         if (isFirst) {
             owner.onFirstApplied(entry, known);
         }
+    }
+
+    @Override
+    public void onSnapshotDamaged(SnapshotMeta snapshot) {
+        snapshotSchedule.repairs();
     }
 
     @Override

@@ -68,6 +68,7 @@ public final class ServiceModel {
     private final World world;
     final ReplicaSet replicas;
     private final DivergenceOracle divergences;
+    private final DamageOracle damage;
     private final ServiceMonitor monitor;
     final OutageBudget budget;
     private final ObligationOracle obligations;
@@ -108,6 +109,7 @@ public final class ServiceModel {
         this.world = world;
         this.replicas = replicas;
         divergences = new DivergenceOracle(world, this);
+        damage = new DamageOracle(world, this);
         monitor = new ServiceMonitor(world, this);
         budget = new OutageBudget(world, this);
         obligations = new ObligationOracle(world, replicas);
@@ -199,6 +201,10 @@ public final class ServiceModel {
 
     public DivergenceOracle divergences() {
         return divergences;
+    }
+
+    public DamageOracle damage() {
+        return damage;
     }
 
     /** Since when a majority has served; {@link Long#MAX_VALUE} if none does. */

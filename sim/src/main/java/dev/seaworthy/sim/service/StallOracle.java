@@ -36,15 +36,19 @@ public final class StallOracle {
         }
     }
 
-    /** The replica has run at this time of its clock. */
-    public void onTurnEnded(Replica replica, long nowNanos, long committedIndex) {
+    /**
+     * The replica has run at this time of its clock.
+     *
+     * @param isDamaged whether it has lost its state to a damaged block, so that it lacks all that is committed
+     */
+    public void onTurnEnded(Replica replica, long nowNanos, long committedIndex, boolean isDamaged) {
         appliedNanos = replica.appliedIndex() == appliedIndex ? appliedNanos : nowNanos;
         appliedIndex = replica.appliedIndex();
         // A replica with a step to do asks for another turn at once.
         boolean waits = appliedIndex < Math.max(leaderCommit, replica.core().commitIndex())
                 && replica.nextDeadlineNanos() > nowNanos;
         waitingNanos = waits ? Math.max(appliedNanos, Math.min(waitingNanos, nowNanos)) : Long.MAX_VALUE;
-        if (replica.core().isHalted()) {
+        if (replica.core().isHalted() || isDamaged && replica.isStalled()) {
             return;
         }
         if (replica.isStalled()

@@ -29,10 +29,7 @@ public final class SnapshotReader {
      * @throws StoreException if either is missing or damaged
      */
     public void verify() {
-        SnapshotMeta stored = SnapshotFormat.read(blobs, name);
-        if (!stored.equals(snapshot)) {
-            throw SnapshotFormat.damaged(name, "it is " + stored + " instead of " + snapshot);
-        }
+        verifyManifest();
         ContentDigest digest = new ContentDigest();
         ChunkBuffer chunks = new ChunkBuffer();
         for (long at = 0; at < snapshot.bytes(); at += SnapshotFormat.CHUNK_BYTES) {
@@ -41,6 +38,14 @@ public final class SnapshotReader {
         Digest found = digest.finish();
         if (found.high() != snapshot.digestHigh() || found.low() != snapshot.digestLow()) {
             throw SnapshotFormat.damaged(name, "its content has digest " + found.hex());
+        }
+    }
+
+    /** The same without the content. */
+    public void verifyManifest() {
+        SnapshotMeta stored = SnapshotFormat.read(blobs, name);
+        if (!stored.equals(snapshot)) {
+            throw SnapshotFormat.damaged(name, "it is " + stored + " instead of " + snapshot);
         }
     }
 

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  *   current/         the database
  *   incoming/        a checkpoint that is being received; not synced, because every block is verified on resuming
  *   installing/      a complete and durable checkpoint that is about to replace the database
+ *   damaged/         the last database that was replaced because of damage; never read
  *   checkpoints/ID/  this member's own checkpoints; not synced, and deleted at the next start
  * </pre>
  *
@@ -233,6 +234,23 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public void install() throws IOException {
+        commitInstall();
+        completeInstall();
+    }
+
+    @Override
+    public Path installOverDamaged() throws IOException {
+        Path damaged = root.resolve("damaged");
+        delete(damaged);
+        commitInstall();
+        // Without a durable replacement, a missing database would be taken for an empty one.
+        syncer.sync(root);
+        Files.move(current(), damaged, StandardCopyOption.ATOMIC_MOVE);
+        completeInstall();
+        return damaged;
+    }
+
+    private void commitInstall() throws IOException {
         // After the rename, the reservation would count all its bytes as unwritten.
         release(incoming());
         for (Manifest.Item item : list(incoming())) {
@@ -240,7 +258,6 @@ public final class StateDirectory implements StateFiles {
         }
         syncer.sync(incoming());
         Files.move(incoming(), installing(), StandardCopyOption.ATOMIC_MOVE);
-        completeInstall();
     }
 
     private void completeInstall() throws IOException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -199,6 +200,19 @@ public final class ReplicaSnapshots implements SnapshotStore {
                         : report(new StorageResult.Failed("a snapshot could not be read", e));
             }
         });
+    }
+
+    @Override
+    public boolean scrub(SnapshotMeta snapshot, long offset, int bytes, Consumer<Boolean> result) {
+        transfer(() -> {
+            try {
+                archive.verifyPart(snapshot, offset, bytes);
+                return report(new StorageResult.Scrubbed(result, true));
+            } catch (StoreException e) {
+                return ShortageException.isCauseOf(e) ? null : report(new StorageResult.Scrubbed(result, false));
+            }
+        });
+        return true;
     }
 
     @Override

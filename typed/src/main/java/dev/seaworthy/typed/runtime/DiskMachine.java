@@ -12,6 +12,7 @@ import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A service with its tables in LevelDB. The changes of a batch stay on the heap until it is committed. */
@@ -130,6 +131,11 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
     @Override
     public void verifyCheckpoint(Path directory) throws IOException {
         Checkpoints.verify(directory);
+    }
+
+    @Override
+    public Optional<byte[]> scrub(byte[] position) {
+        return database.scrub(position);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.store;
 
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.files.Folders;
@@ -26,6 +27,20 @@ public final class Checkpoints {
     private static final String DAMAGE = "damage";
     private static final long FILE_BYTES = 16 << 20;
 
+    /** The database from which a checkpoint was to be written is damaged, and not only the checkpoint. */
+    private static final class DamagedTables extends IOException implements DataCorruption {
+        private static final long serialVersionUID = 1L;
+
+        DamagedTables(String evidence) {
+            super(evidence);
+        }
+
+        @Override
+        public String evidence() {
+            return getMessage();
+        }
+    }
+
     private Checkpoints() {}
 
     /** Leaves damage for {@link #verify} to report, because only that makes a leader hand over. */
@@ -33,7 +48,7 @@ public final class Checkpoints {
         try {
             copy(stored, directory);
         } catch (DamagedStoreException e) {
-            Files.writeString(directory.resolve(DAMAGE), e.getMessage());
+            Files.writeString(directory.resolve(DAMAGE), e.evidence());
         }
     }
 
@@ -50,7 +65,7 @@ public final class Checkpoints {
 
     public static void verify(Path directory) throws IOException {
         if (Files.exists(directory.resolve(DAMAGE))) {
-            throw new IOException(Files.readString(directory.resolve(DAMAGE)));
+            throw new DamagedTables(Files.readString(directory.resolve(DAMAGE)));
         }
         StateVerifier verifier = new StateVerifier();
         for (Path file : filesIn(directory)) {

@@ -13,14 +13,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** The LevelDB database of one replica. For one thread at a time, except {@link #snapshot} and {@link #flush}. */
+/**
+ * The LevelDB database of one replica. For one thread at a time, except {@link #snapshot}, {@link #scrub} and
+ * {@link #flush}.
+ */
 public final class TableDatabase {
     /** With these, writes need less free space than the log keeps in reserve. */
     public static final LevelDbOptions OPTIONS = new LevelDbOptions(4 << 20, 4 << 10, 0);
 
     private static final String FOLDER = "tables";
     private static final int IMPORT_BATCH_BYTES = 1 << 20;
+
+    /** A page also ends after a megabyte. */
+    private static final int SCRUBBED_ROWS_MAX = 16_384;
 
     /** Written only with this object's lock. */
     private final LevelDbStore store;
@@ -118,6 +126,17 @@ public final class TableDatabase {
             store.flush();
         } catch (StoreException ofAnotherReplica) {
             // The database is closed, or its own next write reports the failure.
+        }
+    }
+
+    /** Reads a page from a key on, and returns the key after it; empty at the end. Begins with an empty key. */
+    public Optional<byte[]> scrub(byte[] from) {
+        try (LevelDbSnapshot view = snapshot()) {
+            List<Map.Entry<byte[], byte[]>> page =
+                    view.from(from.length == 0 ? State.HEADER_KEY : from, SCRUBBED_ROWS_MAX);
+            return page.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Rows.successor(page.get(page.size() - 1).getKey()));
         }
     }
 

@@ -3,8 +3,10 @@ package dev.seaworthy.service.ops;
 import dev.seaworthy.engine.durable.DurableObserver;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.NoSpaceException;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.node.transport.Complaints;
 import io.prometheus.metrics.core.metrics.Counter;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +20,7 @@ public final class DurableMeters {
     private final Counter receivedBytes;
     private final Counter reusedBytes;
     private final Counter failures;
+    private final Counter damaged;
 
     private volatile long syncedIndex;
 
@@ -37,6 +40,8 @@ public final class DurableMeters {
                 "seaworthy_durable_reused_bytes_total", "Bytes of checkpoints that this member already had.");
         failures = member.counter(
                 "seaworthy_durable_failures_total", "Failed calls of the database or its files, including queries.");
+        damaged = member.counter(
+                "seaworthy_durable_damaged_total", "Databases that were found damaged, and given up for a checkpoint.");
         member.gauge(
                 "seaworthy_durable_synced_index",
                 "Last command that this process has made durable in the database.",
@@ -84,6 +89,26 @@ public final class DurableMeters {
                 installations.inc();
                 syncedIndex = manifest.lastCommand();
                 log(subject, "has installed", manifest);
+            }
+
+            @Override
+            public void onDamaged(String action, DataCorruption damage) {
+                damaged.inc();
+                LOG.error(
+                        "{}: its database is damaged, as found while {}: {}. It stops serving until it has fetched a"
+                                + " checkpoint from another replica; see docs/operators/divergence.md",
+                        subject,
+                        action,
+                        damage.evidence());
+            }
+
+            @Override
+            public void onRepaired(Path setAside) {
+                LOG.warn(
+                        "{} serves again with the database of its leader. Check the disk. The damaged database is in {},"
+                                + " and may be deleted",
+                        subject,
+                        setAside);
             }
 
             @Override

@@ -98,7 +98,7 @@ class HealthTest {
                 status(ALONE, 1, false, DiskCondition.OK, null), false, true, false, Promotion.NONE);
 
         assertTrue(report.checks()
-                .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
+                .contains(new HealthCheckResult("data_corruption", "its database, or a checkpoint of it, is damaged")));
         assertEquals("", troubles(report));
     }
 

@@ -86,7 +86,8 @@ public final class HostRun implements Cluster {
 
     @Override
     public int target(Fault fault, int node) {
-        if (fault.kind() == FaultKind.DIVERGE && scenario.hosts().fragileHost() != 0) {
+        if ((fault.kind() == FaultKind.DIVERGE || fault.kind() == FaultKind.DAMAGED_BLOCK)
+                && scenario.hosts().fragileHost() != 0) {
             // A replica that halts is as good as lost, and placements survive the loss of only this host.
             return scenario.hosts().fragileHost();
         }
@@ -109,6 +110,11 @@ public final class HostRun implements Cluster {
             cluster.groups
                     .values()
                     .forEach(group -> group.service.model.divergences().inject(node, fault));
+        }
+        if (fault.kind() == FaultKind.DAMAGED_BLOCK) {
+            cluster.groups
+                    .values()
+                    .forEach(group -> group.service.model.damage().inject(node, fault));
         }
         PartitionShape shape = fault.shape();
         if (shape == PartitionShape.ISOLATE

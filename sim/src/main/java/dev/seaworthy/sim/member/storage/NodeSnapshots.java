@@ -25,6 +25,7 @@ import dev.seaworthy.storage.thread.StorageWorkers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
 
 /**
  * The snapshots of one process: production's {@link ReplicaSnapshots}, with its threads in virtual time. A state is
@@ -40,6 +41,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     private final DiskQueue work;
     private final DiskFaultInjector errors;
     private final SpaceGauge space;
+    final SnapshotDamage damage;
     private final SnapshotJobs jobs;
     private final ReplicaSnapshots snapshots;
 
@@ -60,6 +62,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     NodeSnapshots(StorageOwner node, World world, SnapshotArchive archive) {
         this.node = node;
         this.world = world;
+        damage = new SnapshotDamage(node, world);
         blobs = node.storage().blobs();
         work = node.storage().work();
         errors = node.storage().errors;
@@ -147,6 +150,20 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     }
 
     @Override
+    public boolean scrub(SnapshotMeta snapshot, long offset, int bytes, Consumer<Boolean> listener) {
+        boolean isDamaged = damage.isDamaged(snapshot);
+        blobs.failNextRead(false);
+        blobs.setFlipsReads(isDamaged);
+        readIdentity = identityOf(snapshot) + offset;
+        boolean isSupported = snapshots.scrub(snapshot, offset, bytes, sound -> {
+            damage.onScrubbed(sound, isDamaged);
+            listener.accept(sound);
+        });
+        blobs.setFlipsReads(false);
+        return isSupported;
+    }
+
+    @Override
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
         excused = offset > 0 && excused || lacksResources();
         snapshots.receive(snapshot, offset, content);
@@ -182,7 +199,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
             onSaved(own);
         } else if (result instanceof StorageResult.SnapshotReceived received) {
             onReceived(received);
-        } else if (result instanceof StorageResult.ChunkRead) {
+        } else if (result instanceof StorageResult.ChunkRead || result instanceof StorageResult.Scrubbed) {
             work.read(readIdentity, () -> deliver(result));
         } else if (result instanceof StorageResult.Failed unread) {
             work.read(readIdentity, () -> errors.onFailure(FaultKind.READ_ERROR, unread.cause()));
@@ -203,6 +220,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
         sync(snapshot, () -> {
             world.states().snapshot(snapshot.last().index(), saved);
             node.onSnapshotSaved(snapshot);
+            damage.onSaved();
             deliver(result);
         });
     }

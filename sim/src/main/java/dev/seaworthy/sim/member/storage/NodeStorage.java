@@ -63,6 +63,7 @@ public final class NodeStorage {
     private DurableLogStore store;
     private NodeLog log;
     private SnapshotArchive archive;
+    private NodeSnapshots snapshots;
 
     public NodeStorage(StorageOwner node, World world) {
         this.node = node;
@@ -81,7 +82,13 @@ public final class NodeStorage {
     }
 
     public SnapshotStore snapshotStore() {
-        return new NodeSnapshots(node, world, archive);
+        snapshots = new NodeSnapshots(node, world, archive);
+        return snapshots;
+    }
+
+    /** Damages the snapshot of the running process. */
+    public void damageSnapshot() {
+        snapshots.damage.inject();
     }
 
     public long usableBytes() {

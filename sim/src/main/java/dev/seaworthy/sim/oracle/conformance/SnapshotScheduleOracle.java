@@ -37,6 +37,9 @@ public final class SnapshotScheduleOracle {
     /** For how many runs that snapshot could have been taken; -1 if none is due. */
     private int runsWithUnsavedSchema = -1;
 
+    /** The snapshots that may be taken to replace a damaged one, or to correct a learner. */
+    private int repairs;
+
     private int requestsUsed;
     private boolean saving;
 
@@ -82,7 +85,7 @@ public final class SnapshotScheduleOracle {
 
     /** The process has captured all that it has applied. */
     public void captured() {
-        if (!isDue(snapshotBytesMin) && ++requestsUsed > requests.getAsInt() + schemas) {
+        if (!isDue(snapshotBytesMin) && ++requestsUsed - schemas - repairs > requests.getAsInt()) {
             report("TOO_EARLY", " takes a snapshot after only ", snapshotBytesMin);
         }
         entries = 0;
@@ -138,5 +141,10 @@ public final class SnapshotScheduleOracle {
                 node(node),
                 what,
                 entries + " entries of " + entryBytes + " bytes; the last one had " + snapshotBytes + " bytes");
+    }
+
+    /** A snapshot may be taken early, to replace a damaged one or to correct a learner. */
+    public void repairs() {
+        repairs++;
     }
 }
