@@ -58,6 +58,7 @@ class DependencyRulesTest {
                             "etcd",
                             "client",
                             "service",
+                            "typed",
                             "sweep",
                             "zoo",
                             "campaign",

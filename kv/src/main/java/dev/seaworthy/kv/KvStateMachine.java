@@ -209,6 +209,11 @@ public final class KvStateMachine implements StateMachine, IncrementalWork, Dige
     }
 
     @Override
+    public boolean restoresInBackground() {
+        return true;
+    }
+
+    @Override
     public StateDigest digest() {
         Digest digest = store.addTo(new Digest().add(lastApplied));
         return StateDigest.of(hasLargeTransactions ? digest.add((long) LARGE_TRANSACTIONS_PREFIX) : digest);

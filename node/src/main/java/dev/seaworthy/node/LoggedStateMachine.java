@@ -197,6 +197,11 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
         return inner.sharesArrays();
     }
 
+    @Override
+    public boolean restoresInBackground() {
+        return inner.restoresInBackground();
+    }
+
     /**
      * Returns how many nanoseconds the call has taken.
      *

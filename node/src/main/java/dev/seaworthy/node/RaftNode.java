@@ -207,7 +207,7 @@ public final class RaftNode implements AutoCloseable {
                 wanted.internalLimits);
         replica = new Replica(
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
-                new Ports(disk.log(), disk.snapshots(), transport, BackgroundRestore.of(logged), observer),
+                new Ports(disk.log(), disk.snapshots(), transport, BackgroundRestore.ifAllowed(logged), observer),
                 disk.takeRestored(),
                 wanted.service == null
                         ? DigestChecker.addTo(

@@ -173,8 +173,8 @@ class RaftNodeTest {
         assertEquals(count, cluster.count(behind));
     }
 
-    @Test
-    void followerCountsTowardsTheQuorumWhileItRestoresASnapshot() throws Exception {
+    /** Stops a follower, and returns it when it needs a snapshot. */
+    private long leaveFollowerBehind() throws Exception {
         cluster.with(it -> it.snapshotEntries(20).limits(Cluster.limits(2))).startAll(3);
         cluster.add(1);
         long leader = cluster.leader();
@@ -183,9 +183,45 @@ class RaftNodeTest {
         for (int i = 0; i < 60; i++) {
             cluster.add(1);
         }
+        return behind;
+    }
+
+    @Test
+    void snapshotIsRestoredOnTheThreadThatAppliesCommands() throws Exception {
+        long behind = leaveFollowerBehind();
+        CompletableFuture<Thread> restoring = new CompletableFuture<>();
+        CompletableFuture<Thread> applying = new CompletableFuture<>();
+        CounterMachine confined = new CounterMachine() {
+            @Override
+            public void restore(InputStream in) throws IOException {
+                restoring.complete(Thread.currentThread());
+                super.restore(in);
+            }
+
+            @Override
+            public byte[] apply(long index, long timeNanos, byte[] command) {
+                applying.complete(Thread.currentThread());
+                return super.apply(index, timeNanos, command);
+            }
+        };
+        cluster.with(it -> it.stateMachine(confined)).start(behind);
+        Thread ofRestore = restoring.get();
+        cluster.add(1);
+
+        assertEquals(applying.get(), ofRestore);
+    }
+
+    @Test
+    void followerCountsTowardsTheQuorumWhileItRestoresASnapshot() throws Exception {
+        long behind = leaveFollowerBehind();
         CompletableFuture<Void> begun = new CompletableFuture<>();
         CompletableFuture<Void> mayEnd = new CompletableFuture<>();
         CounterMachine slow = new CounterMachine() {
+            @Override
+            public boolean restoresInBackground() {
+                return true;
+            }
+
             @Override
             public void restore(InputStream in) throws IOException {
                 begun.complete(null);

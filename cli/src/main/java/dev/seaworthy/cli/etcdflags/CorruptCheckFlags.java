@@ -1,11 +1,14 @@
 package dev.seaworthy.cli.etcdflags;
 
 import dev.seaworthy.cli.common.BadInputException;
-import java.util.List;
 import java.util.Objects;
 
 /** Translates {@code --initial-corrupt-check}, and the feature gates that replace such flags in etcd 3.6. */
 public final class CorruptCheckFlags {
+    // What Go's strconv.ParseBool accepts.
+    private static final String TRUE = "1|t|T|true|True|TRUE";
+    private static final String FALSE = "0|f|F|false|False|FALSE";
+
     private CorruptCheckFlags() {}
 
     /**
@@ -25,11 +28,20 @@ public final class CorruptCheckFlags {
         if (gates == null) {
             return wanted;
         }
-        List<String> items = List.of(
-                Objects.requireNonNullElse(gates.text(), "").replace(" ", "").split(","));
-        if (!items.stream().allMatch(it -> it.matches("InitialCorruptCheck=(true|false)|CompactHashCheck=true"))) {
+        // As in etcd, the last value of a gate counts.
+        boolean isGateOn = false;
+        boolean ignoresAny = false;
+        for (String item :
+                Objects.requireNonNullElse(gates.text(), "").replace(" ", "").split(",")) {
+            if (item.matches("InitialCorruptCheck=(" + TRUE + "|" + FALSE + ")")) {
+                isGateOn = item.matches(".*=(" + TRUE + ")");
+            } else {
+                ignoresAny |= !item.matches("CompactHashCheck=(" + TRUE + ")");
+            }
+        }
+        if (ignoresAny) {
             flags.ignore(gates.origin(), "only its gate InitialCorruptCheck has an effect");
         }
-        return wanted || items.contains("InitialCorruptCheck=true");
+        return wanted || isGateOn;
     }
 }

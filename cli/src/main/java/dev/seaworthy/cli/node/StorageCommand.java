@@ -6,7 +6,6 @@ import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
-import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.service.ops.DiskUsage;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
@@ -68,7 +67,8 @@ public final class StorageCommand implements Runnable {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description = "The same, but also read and verify every byte of every snapshot, and the compacted entries.")
+            description =
+                    "The same, but also read and verify every snapshot, the compacted entries, and the databases of typed services.")
     int verify(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(names = "--group", paramLabel = "ID", description = ONE_GROUP) Long groupId,
@@ -141,17 +141,24 @@ public final class StorageCommand implements Runnable {
     private int printInspection(Path directory, Long groupId, boolean contents, boolean json) {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            Findings found = examine(directory, groupId, contents);
+            StateReport states;
+            Findings found;
+            try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), context)) {
+                states = new StateReport(directory, progress);
+                found = examine(directory, groupId, contents, progress, states);
+            }
             Optional<SalvageReport> intact = Optional.of(directory)
                     .filter(it -> found.isDamaged() || found.hasLost())
                     .map(it -> SalvageReport.of(it, groupId));
             long stateBytes = DiskUsage.bytes(directory.resolve(StateDirectory.NAME));
             if (json) {
                 intact.ifPresent(it -> it.addTo(found.json()));
+                states.addTo(found.json());
                 Json.print(out, found.json().put("durableStateBytes", stateBytes));
             } else {
                 found.text().accept(out);
-                printOtherFiles(directory, stateBytes, out);
+                SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
+                states.print(out, stateBytes);
                 intact.ifPresent(it -> it.print(out));
             }
             return found.isDamaged() ? ExitCode.FOUND : ExitCode.CLEAN;
@@ -160,19 +167,20 @@ public final class StorageCommand implements Runnable {
         }
     }
 
-    private Findings examine(Path directory, Long groupId, boolean contents) {
+    private Findings examine(
+            Path directory, Long groupId, boolean contents, ByteProgress progress, StateReport states) {
         try {
             return groupId != null || HostDirectory.isOfHost(directory)
-                    ? examineHost(directory, groupId, contents)
-                    : examineMember(directory, contents);
+                    ? examineHost(directory, groupId, contents, progress, states)
+                    : examineMember(directory, contents, states);
         } catch (AmnesiaException e) {
             return new Findings(
                     StorageReport.toJson(e.verdict()), out -> out.println("AMNESIA: " + e.getMessage()), true, true);
         }
     }
 
-    private static Findings examineMember(Path directory, boolean contents) {
-        Inspection found = contents ? Inspector.verify(directory) : Inspector.inspect(directory);
+    private static Findings examineMember(Path directory, boolean contents, StateReport states) {
+        Inspection found = contents ? states.verify(null, Inspector.verify(directory)) : Inspector.inspect(directory);
         String logStore = DataDirectory.logStoreOf(directory).word();
         Consumer<PrintWriter> text = out -> {
             StorageReport.print(out, found);
@@ -182,26 +190,20 @@ public final class StorageCommand implements Runnable {
                 StorageReport.toJson(found).put("logStore", logStore), text, found.isDamaged(), isRecovering(found));
     }
 
-    private Findings examineHost(Path directory, Long groupId, boolean contents) {
-        try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), context)) {
-            HostStorageReport report = HostStorageReport.of(directory, groupId, contents, progress);
-            return new Findings(
-                    report.toJson(),
-                    report::print,
-                    !report.verdict().opens() || report.verdict() instanceof Verdict.Damaged,
-                    report.replicas().values().stream().anyMatch(StorageCommand::isRecovering));
+    private static Findings examineHost(
+            Path directory, Long groupId, boolean contents, ByteProgress progress, StateReport states) {
+        HostStorageReport report = HostStorageReport.of(directory, groupId, contents, progress);
+        if (contents) {
+            report.replicas().replaceAll(states::verify);
         }
+        return new Findings(
+                report.toJson(),
+                report::print,
+                !report.verdict().opens() || report.verdict() instanceof Verdict.Damaged,
+                report.replicas().values().stream().anyMatch(StorageCommand::isRecovering));
     }
 
     private static boolean isRecovering(Inspection replica) {
         return replica.hardState() != null && replica.hardState().recovering();
-    }
-
-    private static void printOtherFiles(Path directory, long stateBytes, PrintWriter out) {
-        SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
-        if (stateBytes > 0) {
-            out.println(
-                    "  durable state machine of " + NumberFormats.count(stateBytes) + " bytes, which was not examined");
-        }
     }
 }

@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -136,6 +139,31 @@ class BlockedCodeTest {
             } finally {
                 released.countDown();
             }
+        }
+    }
+
+    @Test
+    void databasesUseNoMoreThreadsThanTheirBound() throws Exception {
+        Set<Thread> committing = ConcurrentHashMap.newKeySet();
+        LongFunction<DurableStateMachine.Factory> factories = group -> directory -> new LevelDbCounter(directory) {
+            @Override
+            public void commit(int slot, byte[] record) throws IOException {
+                committing.add(Thread.currentThread());
+                super.commit(slot, record);
+            }
+        };
+        try (var cluster = EmbeddedGroupCluster.start(
+                        home,
+                        1,
+                        (id, host) -> host.durableStateMachines(factories).databaseThreadsMax(2));
+                var client = new GroupClient(cluster.connectOptions())) {
+            for (long group = 1; group <= HEALTHY_GROUP; group++) {
+                client.createGroup(group, List.of(1L)).join();
+                assertEquals(1, add(client.group(group)));
+                assertEquals(1, number(client.group(group).query(bytes("")).join()));
+            }
+
+            assertEquals(2, committing.size());
         }
     }
 

@@ -73,6 +73,10 @@ class EtcdFlagsTest {
                 "--initial-corrupt-check=false; false; 0",
                 "--initial-corrupt-check=maybe; false; 1",
                 "--feature-gates=CompactHashCheck=true,InitialCorruptCheck=true; true; 0",
+                "--feature-gates=InitialCorruptCheck=True; true; 0",
+                "--feature-gates=InitialCorruptCheck=1,CompactHashCheck=T; true; 0",
+                "--feature-gates=InitialCorruptCheck=t,InitialCorruptCheck=FALSE; false; 0",
+                "--feature-gates=InitialCorruptCheck=yes; false; 1",
                 "--feature-gates=InitialCorruptCheck=true,Other=true; true; 1",
                 "--corrupt-check-time=240m --compact-hash-check-time=1m0s --compact-hash-check-enabled; false; 0",
                 "--corrupt-check-time=500ms --compact-hash-check-enabled=false; false; 2"

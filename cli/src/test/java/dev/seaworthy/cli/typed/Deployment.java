@@ -12,6 +12,7 @@ import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import dev.seaworthy.service.GroupServer;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
@@ -138,6 +140,14 @@ final class Deployment implements AutoCloseable {
 
     List<Long> nodes() {
         return LongStream.rangeClosed(1, size).boxed().toList();
+    }
+
+    /** The value for the option {@code --endpoints}. */
+    String endpoints() {
+        Stream<HostPort> addresses = hosts == null
+                ? members.servers().stream().map(it -> it.clientAddress().orElseThrow())
+                : hosts.servers().stream().map(GroupServer::clientAddress);
+        return addresses.map(HostPort::toString).collect(Collectors.joining(","));
     }
 
     Path directory(long node) {

@@ -288,6 +288,11 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
     }
 
     @Override
+    public boolean restoresInBackground() {
+        return inner.restoresInBackground();
+    }
+
+    @Override
     public ApplicationView view() {
         return view;
     }

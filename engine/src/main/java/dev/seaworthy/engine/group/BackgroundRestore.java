@@ -26,6 +26,11 @@ public record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoa
         });
     }
 
+    /** The same, if the state machine {@linkplain StateMachine#restoresInBackground allows it}. */
+    public static StateMachine ifAllowed(StateMachine machine) {
+        return machine.restoresInBackground() ? of(machine) : machine;
+    }
+
     /** For one that the host's thread reads at any time: the other thread only reads the file. */
     static StateMachine ofShared(StateMachine machine) {
         return new BackgroundRestore(machine, in -> {

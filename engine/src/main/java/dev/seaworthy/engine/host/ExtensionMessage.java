@@ -58,6 +58,10 @@ public enum ExtensionMessage {
     ELECTION_PROBE,
     /** The answer of a voter that neither knows a leader nor waits for its disk. */
     ELECTION_PROBE_REPLY,
+    /** A leader's state machine is stalled. The message says whether those of a quorum are. */
+    STALL_PROBE,
+    /** The answer of a member whose state machine is stalled, too. */
+    STALL_PROBE_REPLY,
     /** Stands for every message of a newer release. It is never sent, and stays last. */
     UNKNOWN;
 

@@ -8,7 +8,7 @@ import java.io.InputStream;
  * clock, no randomness, no outside state.
  *
  * <p>Called by one thread at a time, and each call sees the effects of the earlier ones. That is the replica's thread,
- * except for {@link #restore}. The views it returns are written on another thread.
+ * with the exceptions that {@link #restoresInBackground} lists. The views it returns are written on another thread.
  */
 public interface StateMachine {
     /**
@@ -41,8 +41,7 @@ public interface StateMachine {
     SnapshotView snapshot();
 
     /**
-     * Replaces the whole state with that of a snapshot. This may take long: a running replica uses another thread for
-     * it, and meanwhile votes and stores entries, but calls no other method.
+     * Replaces the whole state with that of a snapshot. If that takes long, override {@link #restoresInBackground}.
      *
      * @param in the bytes that a {@link SnapshotView} of the same kind of state machine wrote
      * @throws IOException if they cannot be read
@@ -70,6 +69,15 @@ public interface StateMachine {
      * the replicas would silently diverge.
      */
     default boolean sharesArrays() {
+        return false;
+    }
+
+    /**
+     * Whether a running member may {@link #restore} its leader's snapshot on another thread. It then goes on voting and
+     * storing entries, but calls no other method until that has ended. By default it uses the replica's thread, and
+     * does not count towards the quorum meanwhile. A host of many groups always uses another thread.
+     */
+    default boolean restoresInBackground() {
         return false;
     }
 }

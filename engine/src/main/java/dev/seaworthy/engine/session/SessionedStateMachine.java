@@ -184,6 +184,11 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         return true;
     }
 
+    @Override
+    public boolean restoresInBackground() {
+        return inner.restoresInBackground();
+    }
+
     /** The state machine that executes the commands. */
     public StateMachine inner() {
         return inner;

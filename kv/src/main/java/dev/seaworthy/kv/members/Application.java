@@ -77,7 +77,7 @@ final class Application {
     /** Does as much of {@link #restore} as may run on another thread. */
     SnapshotLoader.Installer load(InputStream in) throws IOException {
         SnapshotLoader loader = IncrementalWork.of(machine).snapshotLoader();
-        return loader == null ? () -> restore(in) : loader.load(in);
+        return loader != null && machine.restoresInBackground() ? loader.load(in) : () -> restore(in);
     }
 
     /** Reads the state to the end of the stream. */

@@ -105,6 +105,18 @@ public final class Watcher {
         next = revision;
     }
 
+    /** Puts back all events that have just been taken, from the history or else from the buffer. */
+    public void putBack(List<Event> events, boolean fromHistory) {
+        if (fromHistory) {
+            rewind(events.get(0).revision());
+            return;
+        }
+        for (int i = events.size() - 1; i >= 0; i--) {
+            pending.addFirst(events.get(i));
+            pendingBytes += events.get(i).footprint();
+        }
+    }
+
     /** Reads from the history from now on, from this revision or a later one that it has come to. */
     void fallBehind(long from) {
         if (denied || behind) {

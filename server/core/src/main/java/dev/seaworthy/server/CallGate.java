@@ -44,12 +44,12 @@ final class CallGate {
     private final AdmissionControl logins;
     private boolean shuttingDown;
 
-    CallGate(ServerContext server, StartupBarrier startup, TokenLeases tokens) {
+    CallGate(ServerContext server, StartupBarrier startup, TokenLeases tokens, SharedStallDetector stalls) {
         this.server = server;
         this.startup = startup;
         this.tokens = tokens;
         authenticator = new Authenticator(server, tokens);
-        openEnded = new OpenEndedCalls(server);
+        openEnded = new OpenEndedCalls(server, stalls);
         budget = new ResponseBudget(server.limits().responses());
         ServerLimits.Calls limits = server.limits().calls();
         reads = new AdmissionControl(limits.waitingMax(), limits.waitingBytesMax());

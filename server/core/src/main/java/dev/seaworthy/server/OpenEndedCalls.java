@@ -11,10 +11,15 @@ import java.util.function.Predicate;
 /**
  * The calls that wait for other clients, and so could last indefinitely: streams and lock waits. They end when the
  * member shuts down, and those that require a leader end when the member has had none for a while, or has been stalled.
- * They outlast an election, because reopening them costs much more.
+ * They outlast an election, because reopening them costs much more, and a {@linkplain SharedStallDetector shared
+ * stall}, because no other member could serve them.
  */
 final class OpenEndedCalls {
+    /** A shared stall that lasts so many grace periods counts as a hang, which clients must learn of. */
+    private static final int SHARED_STALL_PERIODS_MAX = 10;
+
     private final ServerContext server;
+    private final SharedStallDetector stalls;
     private final Set<ActiveCall<?>> calls = new LinkedHashSet<>();
 
     /** Null while the member follows a leader. */
@@ -22,8 +27,9 @@ final class OpenEndedCalls {
 
     private boolean isGracePeriodOver;
 
-    OpenEndedCalls(ServerContext server) {
+    OpenEndedCalls(ServerContext server, SharedStallDetector stalls) {
         this.server = server;
+        this.stalls = stalls;
     }
 
     void add(ActiveCall<?> call) {
@@ -43,12 +49,26 @@ final class OpenEndedCalls {
             gracePeriod.cancel();
             gracePeriod = null;
         } else if (!server.followsLeader() && gracePeriod == null) {
-            gracePeriod = server.timers().scheduleAfter(server.limits().calls().leaderGraceNanos(), () -> {
-                gracePeriod = null;
-                isGracePeriodOver = true;
-                abort(call -> call.call().requiresLeader(), Cause.NO_LEADER);
-            });
+            long latestNanos = server.timers().now() + SHARED_STALL_PERIODS_MAX * graceNanos();
+            gracePeriod = server.timers().scheduleAfter(graceNanos(), () -> onGracePeriodOver(latestNanos));
         }
+    }
+
+    private long graceNanos() {
+        return server.limits().calls().leaderGraceNanos();
+    }
+
+    /** The period begins again whenever the stall is seen to be shared. */
+    private void onGracePeriodOver(long latestNanos) {
+        long now = server.timers().now();
+        long endNanos = Math.min(stalls.sharedNanos() + graceNanos(), latestNanos);
+        if (now < endNanos && !isGracePeriodOver) {
+            gracePeriod = server.timers().scheduleAfter(endNanos - now, () -> onGracePeriodOver(latestNanos));
+            return;
+        }
+        gracePeriod = null;
+        isGracePeriodOver = true;
+        abort(call -> call.call().requiresLeader(), Cause.NO_LEADER);
     }
 
     /**

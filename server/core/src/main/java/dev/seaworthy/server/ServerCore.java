@@ -53,6 +53,7 @@ public final class ServerCore implements ReplicaService {
     private final ScopeRegistry scopes;
     private final ServedStore store;
     private final List<ReplicaExtension> extensions = new ArrayList<>();
+    private final SharedStallDetector stalls;
     private final ArrayDeque<Runnable> inputs = new ArrayDeque<>();
 
     // Both are null until the start.
@@ -101,6 +102,8 @@ public final class ServerCore implements ReplicaService {
         extensions.add(new ClusterTracker(ports.observer()));
         extensions.add(new PreferredLeaderSearch());
         extensions.add(new SpaceFreeingCommands());
+        stalls = new SharedStallDetector(options.limits().calls().leaderGraceNanos());
+        extensions.add(stalls);
         if (store.hasApplication()) {
             extensions.addAll(ApplicationRuntime.extensions(
                     store.application(), CompositeStateMachine.APPLICATION, ports.epochMillis(), ports.evaluation()));
@@ -140,7 +143,7 @@ public final class ServerCore implements ReplicaService {
         replica = started;
         timers.setNow(now);
         ServerContext context = new ServerContext(replica, store, timers, scopes, options, ports);
-        subsystems = new Subsystems(context, transport, replica.capabilities(), digests);
+        subsystems = new Subsystems(context, transport, replica.capabilities(), digests, stalls);
     }
 
     /** Submits a call. The listener gets its outcome, unless the process ends first. */

@@ -66,7 +66,12 @@ final class Subsystems {
     private boolean shuttingDown;
 
     /** Creates the parts and starts their background tasks. */
-    Subsystems(ServerContext server, Transport transport, int capabilities, Optional<DigestChecker> digests) {
+    Subsystems(
+            ServerContext server,
+            Transport transport,
+            int capabilities,
+            Optional<DigestChecker> digests,
+            SharedStallDetector stalls) {
         this.server = server;
         ids = new SeededIds(server.options().seed());
         proposer = new Proposer(server);
@@ -83,7 +88,7 @@ final class Subsystems {
         tokens = new TokenLeases(server, writer, keepAlives);
         passwords = new PasswordHandler(server, writer, tokens);
         StartupBarrier startup = new StartupBarrier(server, keepAlives, digests);
-        gate = new CallGate(server, startup, tokens);
+        gate = new CallGate(server, startup, tokens, stalls);
 
         router.addKeys(new KvHandler(server, writer, queries), queries);
         ApplicationHandler application = new ApplicationHandler(server, writer);

@@ -190,7 +190,7 @@ public final class GroupServer implements AutoCloseable {
                     new DurableGroups.Host(clusterId, settings.nodeId, settings.directory, thread, running, meters),
                     space,
                     wanted.durable,
-                    DurableGroups.Pools.of(settings.nodeId));
+                    DurableGroups.Pools.of(settings.nodeId, wanted.databaseThreadsMax));
             return databases;
         }
         LongFunction<? extends StateMachine> factory = wanted.inMemory;

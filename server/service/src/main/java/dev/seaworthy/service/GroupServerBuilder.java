@@ -17,6 +17,7 @@ import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.application.UsedMachines;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
@@ -55,6 +56,7 @@ public final class GroupServerBuilder {
     Optional<OpsOptions> metrics = Optional.empty();
     HostOptions options = HostOptions.DEFAULT;
     boolean concurrentListeners;
+    int databaseThreadsMax = DurableGroups.THREADS_MAX;
     HostListener listener = HostListener.NONE;
     LongFunction<? extends StateMachine> inMemory;
     LongFunction<? extends DurableStateMachine.Factory> durable;
@@ -119,7 +121,7 @@ public final class GroupServerBuilder {
 
     /**
      * State machines with one database per replica, inside the data directory. The server opens, closes and deletes
-     * them, on threads that they share.
+     * them, on {@linkplain #databaseThreadsMax threads} that they share.
      *
      * @param factories returns what opens the database of the group with the given id. Called by several threads at
      *     once. If either throws, only that replica halts
@@ -250,6 +252,19 @@ public final class GroupServerBuilder {
      */
     public GroupServerBuilder concurrentListeners() {
         concurrentListeners = true;
+        return this;
+    }
+
+    /**
+     * Bounds the threads that call {@linkplain #durableStateMachines durable state machines}. A host has five pools:
+     * for writes, queries, checkpoints, transfers, and for opening and closing. Each starts further threads while calls
+     * block, by default up to 1,024. With a lower bound, groups whose calls block can delay the others.
+     *
+     * @param perPool at least 2
+     */
+    public GroupServerBuilder databaseThreadsMax(int perPool) {
+        require(perPool >= 2, "a pool needs at least 2 threads, not " + perPool);
+        databaseThreadsMax = perPool;
         return this;
     }
 

@@ -32,7 +32,7 @@ class LeftoverDatabasesTest {
 
         StoreException refusal = assertThrows(
                 StoreException.class,
-                () -> new DurableGroups(host, SpaceBudget.unlimited(), groupId -> null, DurableGroups.Pools.of(1)));
+                () -> new DurableGroups(host, SpaceBudget.unlimited(), groupId -> null, DurableGroups.Pools.of(1, 2)));
 
         assertTrue(refusal.getMessage().contains("could not be listed"), refusal.getMessage());
     }
@@ -52,7 +52,7 @@ class LeftoverDatabasesTest {
                     opened.add(groupId);
                     throw new IOException("the test needs no database");
                 },
-                DurableGroups.Pools.of(1));
+                DurableGroups.Pools.of(1, 2));
 
         CountDownLatch attempts = new CountDownLatch(2);
         groups.retainOnly(List.of(), replicaId -> false);

@@ -227,6 +227,11 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
         return inner.sharesArrays();
     }
 
+    @Override
+    public boolean restoresInBackground() {
+        return inner.restoresInBackground();
+    }
+
     /** Takes constant time if the state machine is {@link Digested}; otherwise digests a whole snapshot. */
     @Override
     public StateDigest digest() {

@@ -35,4 +35,9 @@ public record PublishingMachine(StateMachine inner) implements InMemoryStateMach
     public void restore(InputStream in) throws IOException {
         inner.restore(in);
     }
+
+    @Override
+    public boolean restoresInBackground() {
+        return inner.restoresInBackground();
+    }
 }

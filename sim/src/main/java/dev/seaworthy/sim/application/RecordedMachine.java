@@ -86,6 +86,11 @@ public final class RecordedMachine extends CallRecorder
     }
 
     @Override
+    public boolean restoresInBackground() {
+        return monitored.restoresInBackground();
+    }
+
+    @Override
     public StateDigest digest() {
         return comparesSnapshots ? DigestingOutput.digestOf(monitored.snapshot()) : monitored.digest();
     }

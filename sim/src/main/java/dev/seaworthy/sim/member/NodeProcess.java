@@ -155,7 +155,7 @@ final class NodeProcess {
             extensions = List.of(FeatureNegotiator.withApplicationBits());
         }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
-        hosted = isRaftNode ? BackgroundRestore.of(hosted) : hosted;
+        hosted = isRaftNode ? BackgroundRestore.ifAllowed(hosted) : hosted;
         Ports ports = new Ports(node.storage.log(), node.storage.snapshotStore(), transport, hosted, observer);
         replica = new Replica(options, ports, restored, extensions);
     }

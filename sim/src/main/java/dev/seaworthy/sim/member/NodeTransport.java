@@ -36,6 +36,8 @@ final class NodeTransport implements Transport {
             ExtensionMessage.FITNESS_REPORT,
             ExtensionMessage.ELECTION_PROBE,
             ExtensionMessage.ELECTION_PROBE_REPLY,
+            ExtensionMessage.STALL_PROBE,
+            ExtensionMessage.STALL_PROBE_REPLY,
             ExtensionMessage.DIGEST_REPORT);
 
     private record Outgoing(

@@ -44,6 +44,7 @@ public final class CanaryScenarios {
     private static final int LONG_PERCENT = 25;
 
     private static final int SMALL_FORWARDING_PERCENT = 30;
+    private static final int LONG_COMMAND_PERCENT = 20;
     private static final int OPERATIONS = 55;
     /** A member with one of these may be chosen as the leader, and then has to be replaced. */
     private static final FaultKind[] OF_PREFERRED = {
@@ -226,6 +227,10 @@ public final class CanaryScenarios {
         }
         WorkloadSpec workload =
                 plain.workload().with(150_000, dice.between(0, 1), dice.chance(60) ? 200_000 : null, 150_000);
+        if (server.hasDurableApplication() && !isLong && dice.chance(LONG_COMMAND_PERCENT)) {
+            // One long command stalls the databases of all members.
+            plan.at(dice.between(10, 14) * TIMEOUT_NANOS, FaultKind.STALL_DATABASE, null, 0, 10 * TIMEOUT_NANOS);
+        }
         return plain.served(workload, server, limits.entryBytesMax(), plain.profile(), plan);
     }
 }

@@ -11,6 +11,9 @@ import java.nio.ByteBuffer;
 public final class CounterMachine implements StateMachine {
     private long count;
 
+    /** Called by each restore. */
+    Runnable onRestore = () -> {};
+
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
         count++;
@@ -38,6 +41,7 @@ public final class CounterMachine implements StateMachine {
 
     @Override
     public void restore(InputStream in) throws IOException {
+        onRestore.run();
         count = new DataInputStream(in).readLong();
     }
 }

@@ -100,4 +100,15 @@ record PublishingCounter(CounterMachine counter, Environment world, int version,
     public void restore(InputStream in) throws IOException {
         counter.restore(in);
     }
+
+    @Override
+    public boolean restoresInBackground() {
+        return restoresInBackground(world);
+    }
+
+    /** Some runs opt in, and the others do not. */
+    static boolean restoresInBackground(Environment world) {
+        return world.spec().application() != null
+                && Boolean.TRUE.equals(world.spec().application().stamps());
+    }
 }

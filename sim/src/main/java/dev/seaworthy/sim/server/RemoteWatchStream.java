@@ -87,6 +87,7 @@ public final class RemoteWatchStream {
 
     private void endAtCore(boolean cancelled) {
         core().endStream(end);
+        server.watches.oracle.onEnded(oracle);
         if (cancelled || credit > 0) {
             removed = true;
             server.watches.oracle.onRead(oracle);
@@ -156,6 +157,7 @@ public final class RemoteWatchStream {
 
         @Override
         public void flush() {
+            server.watches.oracle.onFlushed(oracle, credit > 0);
             if (!unflushed.isEmpty()) {
                 List<WatchReply> replies = unflushed;
                 unflushed = new ArrayList<>();
@@ -177,7 +179,7 @@ public final class RemoteWatchStream {
 
         @Override
         public void complete() {
-            server.watches.oracle.onRead(oracle);
+            server.watches.oracle.onCompleted(oracle);
             call.respond(new Outcome.Done<>(null, 0, 0), false);
             server.schedule(world.now(), () -> server.input(call::closeAtServer));
         }

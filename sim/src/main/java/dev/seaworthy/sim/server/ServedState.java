@@ -9,6 +9,7 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.compaction.NewClusterMarker;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 
 /** The state machine of a served run: the store, the member records and the application. Not thread safe. */
@@ -39,6 +40,19 @@ final class ServedState {
         if (world.spec().hasNewClusterMarker()) {
             NewClusterMarker.addTo(machine);
         }
+    }
+
+    /** Reports from now on if a counter that is confined to the replica's thread is restored on another. */
+    void checkThreadOfRestore(Environment world, int node) {
+        counter.onRestore = () -> {
+            if (world.machine(node).isInSnapshotLoad() && !PublishingCounter.restoresInBackground(world)) {
+                world.report(
+                        "Snapshot",
+                        "RESTORED_ON_OTHER_THREAD",
+                        Sentence.node(node),
+                        " restores its state machine in the background, which that has not allowed");
+            }
+        };
     }
 
     private void onMembersChanged(MemberDirectory directory) {

@@ -81,6 +81,7 @@ public final class SimServer {
         int version = features == null ? 1 : PublishingCounter.startVersion(world, node, incarnation);
         database = world.databases() == null ? null : new ServerDatabase(world, this, draws, version);
         state = new ServedState(world, version, database == null ? null : database.application, /* reports= */ true);
+        state.checkThreadOfRestore(world, node);
         machine = state.machine;
         watches = new WatchThread(world, this, machine.store().view(), draws);
         ServerPorts ports = new ServerPorts(

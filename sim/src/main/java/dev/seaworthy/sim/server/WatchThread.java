@@ -15,6 +15,9 @@ import java.util.function.LongConsumer;
 final class WatchThread {
     private static final int STALL_PERCENT = 3;
 
+    /** One event with a short value. */
+    private static final int TINY_BATCH_BYTES = 120;
+
     private final Environment world;
     private final SimServer server;
     private final DrawSequence draws;
@@ -42,8 +45,11 @@ final class WatchThread {
         views = new ViewQueue(first);
         WatchLimits limits = world.spec().watchLimits();
         // In proportion to the drawn limits, so that slow readers reach both.
-        WatchBufferLimits buffers =
-                new WatchBufferLimits(2L * limits.turnBatchesMax() * limits.batchBytes(), 1 + limits.lingerNanos() / 4);
+        WatchBufferLimits buffers = WatchBufferLimits.of(
+                2L * limits.turnBatchesMax() * limits.batchBytes(),
+                1 + limits.lingerNanos() / 4,
+                TINY_BATCH_BYTES,
+                limits.batchBytes());
         core = new WatchCore(views, limits, buffers);
         oracle = new WatchBufferOracle(world, server.node, buffers);
     }
@@ -87,6 +93,11 @@ final class WatchThread {
                 tasks.remove().accept(now);
             }
             core.onTime(now);
+            if (tasks.isEmpty()
+                    && core.nextDeadlineNanos() > now
+                    && views.latest().hasPairs()) {
+                oracle.onIdle(views.latest().revision());
+            }
         }
         turnNanos = Long.MAX_VALUE;
         dueNanos = Long.MAX_VALUE;

@@ -99,6 +99,11 @@ record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
     }
 
     @Override
+    public boolean restoresInBackground() {
+        return machine.restoresInBackground();
+    }
+
+    @Override
     public StateDigest digest() {
         return machine.digest();
     }

@@ -27,6 +27,7 @@ public final class Machine {
     private final Map<String, LongSupplier> budgets = new TreeMap<>();
     private Volume volume;
     private int endedProcesses;
+    private boolean isInSnapshotLoad;
 
     Machine(int id, World world) {
         this.id = id;
@@ -118,5 +119,20 @@ public final class Machine {
         database.onProcessEnded();
         clock.forgetSleep();
         world.outcomes().ended(id);
+    }
+
+    /** Runs a task that production runs on the thread that loads snapshots. */
+    public void runSnapshotLoad(Runnable task) {
+        isInSnapshotLoad = true;
+        try {
+            task.run();
+        } finally {
+            isInSnapshotLoad = false;
+        }
+    }
+
+    /** Whether the caller is such a task. */
+    public boolean isInSnapshotLoad() {
+        return isInSnapshotLoad;
     }
 }

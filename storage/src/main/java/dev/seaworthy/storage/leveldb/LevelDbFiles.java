@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  *   <li>a log that ends before the last change recorded in the MANIFEST.
  * </ul>
  *
- * <p>The contents of the tables are not examined: their blocks are verified when they are read.
+ * <p>The contents of the tables are not examined: their blocks are verified when they are read, or by {@link #verify}.
  *
  * <p>Not thread safe; each instance serves one examination.
  */
@@ -70,6 +71,23 @@ public final class LevelDbFiles {
             throw new StoreException("the files of the store in " + directory + " could not be read", e);
         }
         return files;
+    }
+
+    /**
+     * Examines a store, and also reads every block of its tables.
+     *
+     * @param progress gets the size of each table that was read
+     * @throws DamagedStoreException for the first damage
+     */
+    public static void verify(Path directory, LongConsumer progress) throws IOException {
+        LevelDbFiles files = examine(directory);
+        if (files.damage != null) {
+            throw files.damage;
+        }
+        for (Map.Entry<Long, Long> table : files.manifest.tables().entrySet()) {
+            LevelDbPairs.verifyTable(files.numbered(table.getKey(), "sst"), table.getValue());
+            progress.accept(table.getValue());
+        }
     }
 
     /** What was found. */

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.leveldb;
 
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
@@ -29,6 +30,7 @@ public final class LevelDbPairs {
     private static final int FOOTER_BYTES = 48;
     private static final int TRAILER_BYTES = 5;
     private static final int PUT = 1;
+    private static final long MAGIC = 0xdb4775248b80fb57L;
 
     /** Reads a value again, without verifying it. */
     public interface Location {
@@ -67,6 +69,33 @@ public final class LevelDbPairs {
                     });
                 }
             }
+        }
+    }
+
+    /**
+     * Verifies the checksums of all blocks of a table.
+     *
+     * @param bytes its size according to the MANIFEST, which the file must have at least
+     * @throws DamagedStoreException for the first that is wrong
+     */
+    static void verifyTable(Path file, long bytes) throws IOException {
+        long footerAt = bytes - FOOTER_BYTES;
+        try (RandomFile table = RandomFile.forReading(file)) {
+            ByteBuffer footer = ByteBuffer.wrap(table.readFully(footerAt, FOOTER_BYTES));
+            if (Long.reverseBytes(footer.getLong(FOOTER_BYTES - Long.BYTES)) != MAGIC) {
+                throw new IllegalArgumentException("another magic number");
+            }
+            Block metadata = Block.read(footer);
+            Block index = Block.read(footer);
+            List<Block> blocks = new ArrayList<>(List.of(metadata, index));
+            visitBlock(table, index, (key, value, at) -> blocks.add(Block.read(ByteBuffer.wrap(value))));
+            for (Block block : blocks) {
+                if (readSound(table, block) == null) {
+                    throw new DamagedStoreException(file, block.offset(), "a block has a wrong checksum", null);
+                }
+            }
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            throw new DamagedStoreException(file, footerAt, "the footer cannot be read", null);
         }
     }
 
@@ -114,14 +143,20 @@ public final class LevelDbPairs {
         return blocks;
     }
 
-    private static void visitBlock(RandomFile table, Block block, Visitor visitor) throws IOException {
+    /** The block with its trailer; null if it is damaged. */
+    private static ByteBuffer readSound(RandomFile table, Block block) throws IOException {
         if ((long) block.offset() + block.bytes() + TRAILER_BYTES > table.size()) {
-            return;
+            return null;
         }
         byte[] bytes = table.readFully(block.offset(), block.bytes() + TRAILER_BYTES);
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         int checksum = LevelDbLogScan.masked(RecordChecksum.of(bytes, 0, block.bytes() + 1));
-        if (bytes[block.bytes()] != 0 || in.getInt(block.bytes() + 1) != checksum) {
+        return in.getInt(block.bytes() + 1) == checksum ? in : null;
+    }
+
+    private static void visitBlock(RandomFile table, Block block, Visitor visitor) throws IOException {
+        ByteBuffer in = readSound(table, block);
+        if (in == null || in.get(block.bytes()) != 0) {
             return;
         }
         // The block ends with the offsets of its uncompressed keys, and their number.

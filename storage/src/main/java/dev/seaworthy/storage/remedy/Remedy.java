@@ -139,6 +139,37 @@ public sealed interface Remedy {
         }
     }
 
+    /** Replace a stopped member by a new one, which gets the data of the others. */
+    record ReplaceMember(long nodeId) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(List.of("member", "remove", Long.toString(nodeId)));
+        }
+
+        @Override
+        public String text() {
+            return "If the other members are an intact majority, run "
+                    + quoted(commands().get(0)) + ", and add the member again with an empty directory";
+        }
+    }
+
+    /** Move a group off one of its hosts and back, so that the host gets the data of the others. */
+    record ReplaceReplica(long groupId, long nodeId, List<Long> hosts) implements Remedy {
+        @Override
+        public List<List<String>> commands() {
+            return Stream.of(hosts.stream().filter(it -> it != nodeId).toList(), hosts)
+                    .map(it -> List.of("group", "move", Long.toString(groupId), "--hosts", joined(it)))
+                    .toList();
+        }
+
+        @Override
+        public String text() {
+            return "If the other replicas are intact, start this host, and run "
+                    + quoted(commands().get(0)) + ". When that move has ended, run "
+                    + quoted(commands().get(1));
+        }
+    }
+
     /** Replace a group by a backup. */
     record RestoreGroup(Path file, List<Long> hosts, List<Long> lost) implements Remedy {
         @Override

@@ -77,7 +77,8 @@ final class SweptHost implements DirectConnection.Host, HostStart.Listener {
                 groupId -> folder -> folder.getParent().endsWith("restoring")
                         ? new DiskLedger(folder)
                         : register(groupId, new DiskLedger(folder)),
-                new DurableGroups.Pools((lane, job) -> tasks.add(job), tasks::add, () -> {}));
+                new DurableGroups.Pools(
+                        (lane, job) -> tasks.add(job), tasks::add, DurableGroups.THREADS_MAX, () -> {}));
         GroupApplication.Factory inMemory = (id, turns) -> running.add(
                 id.groupId(),
                 new ApplicationStateMachine(register(id.groupId(), new MemoryLedger()), ApplicationLimits.DEFAULT),

@@ -104,6 +104,11 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
         return true;
     }
 
+    @Override
+    public boolean restoresInBackground() {
+        return true;
+    }
+
     /** The state after the last entry. */
     public State state() {
         return dispatcher.state();

@@ -107,7 +107,7 @@ public final class Checkpoints {
                 .toList();
     }
 
-    private static void read(Path file, BiConsumer<byte[], byte[]> pairs) throws IOException {
+    static void read(Path file, BiConsumer<byte[], byte[]> pairs) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             PairStream.read(in, pairs);
         } catch (IOException e) {

@@ -24,7 +24,7 @@ public final class TableDatabase {
     /** With these, writes need less free space than the log keeps in reserve. */
     public static final LevelDbOptions OPTIONS = new LevelDbOptions(4 << 20, 4 << 10, 0);
 
-    private static final String FOLDER = "tables";
+    static final String FOLDER = "tables";
     private static final int IMPORT_BATCH_BYTES = 1 << 20;
 
     /** A page also ends after a megabyte. */

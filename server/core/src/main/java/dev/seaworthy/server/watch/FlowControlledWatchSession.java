@@ -30,6 +30,7 @@ final class FlowControlledWatchSession {
     private final ArrayDeque<ActiveWatch> ready = new ArrayDeque<>();
 
     private long nextId;
+    private long sentBytes;
     private boolean progressRequested;
     /** Whether a request has been handled and the next one has not been asked for. */
     private boolean readPending;
@@ -77,6 +78,11 @@ final class FlowControlledWatchSession {
 
     WatchStream stream() {
         return stream;
+    }
+
+    /** The size of all its events so far. While the stream has credit, they have left. */
+    long sentBytes() {
+        return sentBytes;
     }
 
     /** Handles a request. A call of {@link #serve} must follow. */
@@ -185,7 +191,7 @@ final class FlowControlledWatchSession {
                 scheduleTurn.accept(this);
                 break;
             }
-            if (!budget.admits(this) || !serve(ready.remove())) {
+            if (!serve(ready.remove())) {
                 break;
             }
             if (deferred != null && !inFragments) {
@@ -224,12 +230,19 @@ final class FlowControlledWatchSession {
         // The client holds all fragments until the last one, so no further revision is added to them.
         List<Event> events = store.watchers().pollEvents(watch.watcher, inFragments ? 1 : budget.batchBytes());
         long largeBytes = limits.largeResponseBytes();
+        long bytes = EventFragmenter.size(events, watch.options.previous(), largeBytes);
+        if (!events.isEmpty() && !budget.admits(this, bytes)) {
+            watch.watcher.putBack(events, fromHistory);
+            ready.addFirst(watch);
+            return false;
+        }
         if (watch.options.fragments()) {
             sendFragments(watch, events, fromHistory);
-        } else if (fromHistory && EventFragmenter.size(events, watch.options.previous(), largeBytes) > largeBytes) {
-            return sendLarge(watch, events);
+        } else if (bytes > largeBytes) {
+            sendLarge(watch, events);
+            return true;
         } else if (!events.isEmpty()) {
-            send(watch, reply(watch, events));
+            send(watch, reply(watch, events), bytes);
         }
         requeue(watch);
         return true;
@@ -251,12 +264,7 @@ final class FlowControlledWatchSession {
         }
     }
 
-    private boolean sendLarge(ActiveWatch watch, List<Event> events) {
-        if (!budget.admitsLarge(this)) {
-            watch.watcher.rewind(events.get(0).revision());
-            ready.addFirst(watch);
-            return false;
-        }
+    private void sendLarge(ActiveWatch watch, List<Event> events) {
         long bytes = EventFragmenter.size(events, watch.options.previous(), Long.MAX_VALUE);
         WatchReply.Events reply = reply(watch, events);
         if (stream.canCarry(reply, bytes)) {
@@ -267,7 +275,6 @@ final class FlowControlledWatchSession {
             long next = events.get(events.size() - 1).revision() + 1;
             end(watch, new WatchReply.Compacted(watch.id, store.revision(), next));
         }
-        return true;
     }
 
     private WatchReply.Events reply(ActiveWatch watch, List<Event> events) {
@@ -280,6 +287,7 @@ final class FlowControlledWatchSession {
 
     private void send(ActiveWatch watch, WatchReply.Events reply, long bytes) {
         watch.sentEvents = true;
+        sentBytes += bytes;
         budget.onSent(bytes);
         stream.send(reply);
     }

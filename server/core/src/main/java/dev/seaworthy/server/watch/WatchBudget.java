@@ -1,99 +1,94 @@
 package dev.seaworthy.server.watch;
 
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Enforces the {@link WatchBufferLimits}. What a stream sends in a turn counts until it has credit again. The last
- * batch that is admitted may exceed the bound. Streams that find no space get it in the order of their arrival.
+ * Enforces the {@link WatchBufferLimits}. What a stream sends in a turn counts until it has credit again.
+ *
+ * <p>Each reserve is a {@link BufferPool}. A quarter of the rest is the pool of large responses, which a slow client
+ * may hold for minutes, and the remainder is open to all other batches. A batch uses the first pool that admits it, or
+ * waits for all that it may use. So it waits only while batches of its own kind fill its reserve, and smaller batches
+ * cannot overtake it indefinitely in the open pool.
  */
 final class WatchBudget {
     /** How many small batches have the size of a full one. */
     private static final int SMALL_BATCHES = 256;
 
-    /** A stream without credit, and when it counts as stalled. */
-    private record Holder(FlowControlledWatchSession session, long bytes, long stalledNanos, long number)
-            implements Comparable<Holder> {
-        @Override
-        public int compareTo(Holder other) {
-            return stalledNanos == other.stalledNanos
-                    ? Long.compare(number, other.number)
-                    : Long.compare(stalledNanos, other.stalledNanos);
-        }
-    }
-
     private final WatchLimits batches;
-    private final WatchBufferLimits limits;
+    private final long stallNanos;
     private final Consumer<FlowControlledWatchSession> scheduleTurn;
-    private final Map<FlowControlledWatchSession, Holder> holders = new LinkedHashMap<>();
-    private final TreeSet<Holder> byDeadline = new TreeSet<>();
-    private final Set<FlowControlledWatchSession> waiting = new LinkedHashSet<>();
-    private final Set<FlowControlledWatchSession> waitingLarge = new LinkedHashSet<>();
-    private long heldBytes;
-    private long lastNumber;
+    private final List<BufferPool> pools = new ArrayList<>();
+    private final BufferPool open;
+
+    /** Full batches leave most of the open pool to the revisions that are too large for a reserve. */
+    private final long fullBatchesBytesMax;
 
     // The current turn.
-    private long sentBytes;
+    private BufferPool admitting;
     private boolean isRefused;
 
     WatchBudget(WatchLimits batches, WatchBufferLimits limits, Consumer<FlowControlledWatchSession> scheduleTurn) {
         this.batches = batches;
-        this.limits = limits;
         this.scheduleTurn = scheduleTurn;
+        stallNanos = limits.stallNanos();
+        long largeBytes = batches.largeResponseBytes();
+        for (WatchBufferLimits.Reserve reserve : limits.reserves()) {
+            long fullBytes = reserve.bytes() - reserve.batchBytesMax() + 1;
+            long batchBytesMax = Math.min(reserve.batchBytesMax(), largeBytes);
+            pools.add(new BufferPool(
+                    fullBytes, (read, bytes) -> bytes <= batchBytesMax && read >= reserve.readBytesMin()));
+        }
+        long quarter = limits.bulkBytesMax() / 4;
+        open = new BufferPool(limits.bulkBytesMax() - quarter, (read, bytes) -> bytes <= largeBytes);
+        pools.add(open);
+        pools.add(new BufferPool(Math.max(1, quarter), (read, bytes) -> bytes > largeBytes));
+        fullBatchesBytesMax = quarter;
     }
 
     long usedBytes() {
-        return heldBytes + charge(sentBytes);
-    }
-
-    /** One response of any size must leave space for the small batches of other streams. */
-    private long charge(long bytes) {
-        return Math.min(bytes, limits.bulkBytesMax());
+        long bytes = 0;
+        for (BufferPool pool : pools) {
+            bytes += pool.usedBytes();
+        }
+        return bytes;
     }
 
     /** The size from which no further revision is added to the next batch. */
     long batchBytes() {
-        return usedBytes() < limits.bulkBytesMax() && waitingLarge.isEmpty()
+        return open.usedBytes() <= fullBatchesBytesMax && !open.hasWaiting()
                 ? batches.batchBytes()
                 : 1 + batches.batchBytes() / SMALL_BATCHES;
     }
 
-    /** Whether the stream whose turn it is may send a batch. If not, it gets another turn when there is space. */
-    boolean admits(FlowControlledWatchSession session) {
-        return admits(session, waiting, limits.bytesMax());
-    }
-
-    /** The same for a batch that has turned out to be a large response. */
-    boolean admitsLarge(FlowControlledWatchSession session) {
-        return admits(session, waitingLarge, limits.bulkBytesMax());
-    }
-
-    private boolean admits(FlowControlledWatchSession session, Set<FlowControlledWatchSession> queue, long bytesMax) {
-        if (usedBytes() < bytesMax
-                && (queue.isEmpty() || queue.iterator().next().equals(session))) {
-            queue.remove(session);
-            return true;
+    /**
+     * Whether the stream whose turn it is may send a batch. If not, it gets another turn when there is space.
+     *
+     * @param bytes for a large response, any size that shows that it is one
+     */
+    boolean admits(FlowControlledWatchSession session, long bytes) {
+        for (BufferPool pool : pools) {
+            if (pool.admits(session, bytes)) {
+                admitting = pool;
+                stopWaiting(session);
+                return true;
+            }
         }
-        queue.add(session);
         isRefused = true;
         return false;
     }
 
+    /** Counts the batch that was admitted last, or a fragment of it. */
     void onSent(long bytes) {
-        sentBytes += bytes;
+        admitting.onSent(bytes);
     }
 
     /** Called when a stream has credit, which shows that the responses of its earlier turns have left. */
     void release(FlowControlledWatchSession session) {
-        Holder holder = holders.isEmpty() ? null : holders.remove(session);
-        if (holder != null) {
-            byDeadline.remove(holder);
-            heldBytes -= holder.bytes();
-        }
+        pools.forEach(pool -> pool.release(session));
     }
 
     /** Called after a stream has flushed. */
@@ -101,17 +96,16 @@ final class WatchBudget {
         boolean hasCredit = session.stream().hasCredit();
         if (hasCredit) {
             release(session);
-        } else if (sentBytes > 0) {
-            long allowedNanos = limits.stallNanos() * (1 + 2 * sentBytes / batches.batchBytes());
-            Holder holder = new Holder(session, charge(sentBytes), nowNanos + allowedNanos, ++lastNumber);
-            holders.put(session, holder);
-            byDeadline.add(holder);
-            heldBytes += holder.bytes();
         }
+        long sentBytes = 0;
+        for (BufferPool pool : pools) {
+            sentBytes += pool.sentBytes();
+        }
+        long allowedNanos = stallNanos * (1 + 2 * sentBytes / batches.batchBytes());
+        pools.forEach(pool -> pool.endTurn(session, hasCredit, nowNanos + allowedNanos));
         if (!isRefused || !hasCredit) {
             stopWaiting(session);
         }
-        sentBytes = 0;
         isRefused = false;
         scheduleWaiting();
     }
@@ -120,7 +114,7 @@ final class WatchBudget {
     boolean end(FlowControlledWatchSession session) {
         stopWaiting(session);
         scheduleWaiting();
-        return holders.containsKey(session);
+        return pools.stream().anyMatch(pool -> pool.isHeldBy(session));
     }
 
     /** Called when the transport holds nothing more of a stream that has ended. */
@@ -130,17 +124,15 @@ final class WatchBudget {
     }
 
     private void stopWaiting(FlowControlledWatchSession session) {
-        waiting.remove(session);
-        waitingLarge.remove(session);
+        pools.forEach(pool -> pool.stopWaiting(session));
     }
 
     /** One at a time, so that a release costs the same however many wait. The end of its turn schedules the next. */
     private void scheduleWaiting() {
-        if (!waiting.isEmpty() && heldBytes < limits.bytesMax()) {
-            scheduleTurn.accept(waiting.iterator().next());
-        }
-        if (!waitingLarge.isEmpty() && heldBytes < limits.bulkBytesMax()) {
-            scheduleTurn.accept(waitingLarge.iterator().next());
+        for (BufferPool pool : pools) {
+            if (pool.hasSpaceForWaiting()) {
+                scheduleTurn.accept(pool.firstWaiting());
+            }
         }
     }
 
@@ -148,12 +140,24 @@ final class WatchBudget {
      * When {@link #firstToStall} has kept other streams waiting for too long; {@link WatchCore#NEVER} if none waits.
      */
     long stallDeadlineNanos() {
-        boolean blocks = !waiting.isEmpty() && heldBytes >= limits.bytesMax()
-                || !waitingLarge.isEmpty() && heldBytes >= limits.bulkBytesMax();
-        return blocks ? byDeadline.first().stalledNanos() : WatchCore.NEVER;
+        return stallDeadlineNanos(mostOverdue());
     }
 
     FlowControlledWatchSession firstToStall() {
-        return byDeadline.first().session();
+        return mostOverdue().firstToStall();
+    }
+
+    private BufferPool mostOverdue() {
+        return Collections.min(pools, Comparator.comparingLong(this::stallDeadlineNanos));
+    }
+
+    /** A stream that waits for several pools needs only one of them. */
+    private long stallDeadlineNanos(BufferPool pool) {
+        boolean blocks = pool.hasWaiting()
+                && pool.isFull()
+                && pools.stream()
+                        .noneMatch(it ->
+                                it.hasSpaceForWaiting() && it.firstWaiting().equals(pool.firstWaiting()));
+        return blocks ? pool.firstStallNanos() : WatchCore.NEVER;
     }
 }

@@ -55,8 +55,8 @@ class WatchBudgetTest {
         List<Long> unread = stall(100).stream().map(WatchBudgetTest::events).toList();
 
         assertTrue(unread.get(0) > 1, "a full batch");
-        assertEquals(8, unread.stream().mapToLong(it -> it).sum());
-        assertEquals(8 * EVENT_BYTES, member.core.bufferedBytes());
+        assertEquals(6, unread.stream().mapToLong(it -> it).sum());
+        assertEquals(6 * EVENT_BYTES, member.core.bufferedBytes());
     }
 
     @Test
@@ -72,7 +72,7 @@ class WatchBudgetTest {
 
     @Test
     void streamsThatKeepAReaderWaitingAreAbortedAsFarAsNeeded() {
-        List<Client> stalled = stall(6);
+        List<Client> stalled = stall(5);
         Client reader = resume(100);
         member.advance(EVENT_NANOS - 1);
         assertEquals(0, events(reader));
@@ -81,15 +81,15 @@ class WatchBudgetTest {
 
         assertEquals(10, events(reader));
         assertEquals(
-                List.of(false, false, true, false, false, false),
+                List.of(false, true, false, false, false),
                 stalled.stream().map(it -> it.aborted).toList());
     }
 
     @Test
     void streamThatReleasesTheBudgetWaitsBehindOthers() {
-        List<Client> stalled = stall(6);
+        List<Client> stalled = stall(5);
         Client waiting = resume(1);
-        Client last = stalled.get(5);
+        Client last = stalled.get(4);
         last.take();
 
         last.grant(1);
@@ -108,7 +108,7 @@ class WatchBudgetTest {
 
     @Test
     void endedStreamKeepsItsShareUntilItIsAbortedOrRead() {
-        List<Client> stalled = stall(6);
+        List<Client> stalled = stall(5);
         long unreadBytes = member.core.bufferedBytes();
         stalled.forEach(member.core::endStream);
         assertEquals(unreadBytes, member.core.bufferedBytes());

@@ -18,7 +18,8 @@ import java.util.List;
 /** A store and a watch core with small limits. The test decides when the core's thread runs. */
 final class WatchFixture {
     static final WatchLimits LIMITS = new WatchLimits(500, 200, 2, new WatcherRegistry.Buffer(4, 1 << 20), 1000, 50);
-    static final WatchBufferLimits BUFFERS = new WatchBufferLimits(2000, 100);
+    static final WatchBufferLimits BUFFERS =
+            new WatchBufferLimits(2000, 100, List.of(new WatchBufferLimits.Reserve(1000, 300, 0)));
 
     final KvStateMachine machine;
     final WatchCore core;
@@ -30,9 +31,13 @@ final class WatchFixture {
     boolean notified;
 
     WatchFixture(KvStateMachine machine) {
+        this(machine, LIMITS, BUFFERS);
+    }
+
+    WatchFixture(KvStateMachine machine, WatchLimits limits, WatchBufferLimits buffers) {
         this.machine = machine;
         views = new ViewQueue(machine.view());
-        core = new WatchCore(views, LIMITS, BUFFERS);
+        core = new WatchCore(views, limits, buffers);
     }
 
     static byte[] bytes(String text) {

@@ -68,16 +68,14 @@ public final class DurableGroups implements GroupApplication.Factory {
     /** For checkpoints, and for transfers. */
     private static final int BACKGROUND_THREADS = 2;
 
-    /** For each pool, including the threads that are blocked. */
-    static final int THREADS_MAX = Math.max(1_024, THREADS);
+    /** For each pool by default, including the threads that are blocked. */
+    public static final int THREADS_MAX = Math.max(1_024, THREADS);
 
     /** A job that takes longer no longer counts towards the threads of its pool. */
     static final Duration BLOCKED = Duration.ofMillis(100);
 
     /** Checkpoints are long, and many at once would saturate the disk. */
     private static final Duration BACKGROUND_BLOCKED = Duration.ofSeconds(30);
-
-    private static final DurableLimits LIMITS = DurableLimits.DEFAULT.withRunningQueriesMax(THREADS / 2);
 
     /** The folder of a backup that has no replica yet. */
     private static final String RESTORING = "restoring";
@@ -93,27 +91,31 @@ public final class DurableGroups implements GroupApplication.Factory {
     public record Host(
             long clusterId, long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
 
-    /** @param files opens, closes and deletes databases */
-    public record Pools(BiConsumer<StateWorkers.Lane, Runnable> lanes, Executor files, Runnable shutdown) {
+    /**
+     * @param files opens, closes and deletes databases
+     * @param threadsMax for each pool; at least 2
+     */
+    public record Pools(
+            BiConsumer<StateWorkers.Lane, Runnable> lanes, Executor files, int threadsMax, Runnable shutdown) {
         /** The threads of this host, which start on demand. */
-        public static Pools of(long nodeId) {
+        public static Pools of(long nodeId, int threadsMax) {
             Map<StateWorkers.Lane, ElasticPool> lanes = new EnumMap<>(StateWorkers.Lane.class);
             for (StateWorkers.Lane lane : StateWorkers.Lane.values()) {
                 boolean isUrgent = lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY;
-                lanes.put(lane, newPool(lane.name().toLowerCase(Locale.ROOT) + "-" + nodeId, isUrgent));
+                lanes.put(lane, newPool(lane.name().toLowerCase(Locale.ROOT) + "-" + nodeId, isUrgent, threadsMax));
             }
-            ElasticPool files = newPool("files-" + nodeId, true);
-            return new Pools((lane, job) -> lanes.get(lane).executeUnlessShutDown(job), files, () -> {
+            ElasticPool files = newPool("files-" + nodeId, true, threadsMax);
+            return new Pools((lane, job) -> lanes.get(lane).executeUnlessShutDown(job), files, threadsMax, () -> {
                 lanes.values().forEach(ElasticPool::shutdown);
                 files.shutdown();
             });
         }
 
-        private static ElasticPool newPool(String name, boolean isUrgent) {
+        private static ElasticPool newPool(String name, boolean isUrgent, int threadsMax) {
             return new ElasticPool(
                     "seaworthy-state-" + name,
-                    isUrgent ? THREADS : BACKGROUND_THREADS,
-                    THREADS_MAX,
+                    Math.min(isUrgent ? THREADS : BACKGROUND_THREADS, threadsMax),
+                    threadsMax,
                     isUrgent ? BLOCKED : BACKGROUND_BLOCKED);
         }
     }
@@ -235,8 +237,10 @@ public final class DurableGroups implements GroupApplication.Factory {
                                 .accept(done)));
         DurableObserver events = meters.observer("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
+        // No group can occupy all threads for queries.
+        DurableLimits limits = DurableLimits.DEFAULT.withRunningQueriesMax(Math.min(THREADS, pools.threadsMax()) / 2);
         DurableApplication opened =
-                DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
+                DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, limits);
         FolderOwner.ofGroup(host.clusterId(), replica.groupId()).mark(folder);
         return opened;
     }

@@ -182,7 +182,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
     @Override
     public boolean load(SnapshotMeta snapshot, Runnable task) {
         loadIdentity = identityOf(snapshot);
-        return snapshots.load(snapshot, task);
+        return snapshots.load(snapshot, () -> world.machine(node.id()).runSnapshotLoad(task));
     }
 
     @Override

@@ -15,8 +15,9 @@ import java.util.List;
 
 /**
  * Checks what one process does with calls while it knows no leader, or is stalled. A call that requires one is rejected
- * at once, or after the grace period if it is a stream or a lock wait. Any other call waits for an election as long as
- * its timeouts allow. Times are those of the member's clock. Not thread safe.
+ * at once, or after the grace period if it is a stream or a lock wait; {@link SharedStalls} extend that period. Any
+ * other call waits for an election as long as its timeouts allow. Times are those of the member's clock. Not thread
+ * safe.
  */
 final class LeaderLossOracle {
     static final String LEADER_LOSS = "LeaderLoss";
@@ -27,6 +28,7 @@ final class LeaderLossOracle {
     private static final int SPARED_PAUSES = 5;
 
     private final ClusterFacts cluster;
+    private final SharedStalls stalls;
     private final int node;
     private final ServerLimits.Calls limits;
 
@@ -41,8 +43,15 @@ final class LeaderLossOracle {
 
     private long ledNanos = -1;
 
-    LeaderLossOracle(ClusterFacts cluster, int node) {
+    /** In virtual time, the moment of {@link #lostNanos}. */
+    private long lostVirtualNanos;
+
+    /** Until when a shared stall may have extended the grace period. */
+    private long extendedNanos = -1;
+
+    LeaderLossOracle(ClusterFacts cluster, SharedStalls stalls, int node) {
         this.cluster = cluster;
+        this.stalls = stalls;
         this.node = node;
         limits = cluster.spec().limits().calls();
     }
@@ -63,6 +72,7 @@ final class LeaderLossOracle {
             if (leaderlessNanos < limits.leaderGraceNanos() && call.rejection() == Cause.NO_LEADER) {
                 call.report(LEADER_LOSS, "REJECTED_IN_ELECTION", "was rejected within the grace period");
             } else if (leaderlessNanos > limits.leaderGraceNanos()
+                    && !isExtended(call.startedNanos)
                     && call.opened
                     && call.outcome == null
                     && cluster.leaderKnownTo(node) == 0) {
@@ -90,6 +100,11 @@ final class LeaderLossOracle {
         if (call.opened) {
             if (!call.call.requiresLeader() || hasLeader || nowNanos - lostNanos < limits.leaderGraceNanos()) {
                 call.report(LEADER_LOSS, "STREAM_ENDED_EARLY", "was ended within the grace period");
+            } else if (nowNanos - lostNanos < 2 * limits.leaderGraceNanos() && stalls.mustKeepCalls(node)) {
+                call.report(
+                        LEADER_LOSS,
+                        "ENDED_IN_SHARED_STALL",
+                        "was ended, although all members wait for their state machines");
             }
         } else if (mustWait(call) && nowNanos - call.startedNanos < expectedWaitNanos(call, limits)) {
             long millis = (nowNanos - call.startedNanos) / 1_000_000;
@@ -129,6 +144,7 @@ final class LeaderLossOracle {
 
     /** The run is over, and these calls are open. */
     void ran(List<CallRecord<?>> open, long nowNanos) {
+        stalls.ran(node);
         boolean hadLeader = hasLeader;
         hasLeader = cluster.leaderKnownTo(node) != 0 && !cluster.replica(node).isStalled();
         everHadLeader |= hasLeader;
@@ -136,8 +152,11 @@ final class LeaderLossOracle {
         ledNanos = cluster.leaderKnownTo(node) == node ? cluster.now() : ledNanos;
         if (hadLeader || lostNanos < 0) {
             lostNanos = nowNanos;
+            lostVirtualNanos = cluster.now();
         } else if (!hasLeader && nowNanos - lostNanos > limits.leaderGraceNanos()) {
-            checkGracePeriodEnforced(open);
+            if (!isExtended(nowNanos)) {
+                checkGracePeriodEnforced(open);
+            }
             for (CallRecord<?> call : open) {
                 if (call.request() instanceof LockRequest.AwaitLeader
                         && call.leader == 0
@@ -151,6 +170,15 @@ final class LeaderLossOracle {
         }
     }
 
+    private boolean isExtended(long nowNanos) {
+        if (nowNanos - lostNanos > SharedStalls.PERIODS_MAX * limits.leaderGraceNanos()
+                || !stalls.mayKeepCalls(node, lostVirtualNanos)) {
+            return false;
+        }
+        extendedNanos = nowNanos;
+        return true;
+    }
+
     private void checkGracePeriodEnforced(List<CallRecord<?>> open) {
         int patientWaiters = 0;
         for (CallRecord<?> call : open) {
@@ -158,7 +186,7 @@ final class LeaderLossOracle {
                 patientWaiters += call.request() instanceof LockRequest ? 1 : 0;
             } else if (call.request() instanceof OpenStream
                     && call.opened
-                    && call.openedNanos < lostNanos + limits.leaderGraceNanos()) {
+                    && call.openedNanos < Math.max(lostNanos + limits.leaderGraceNanos(), extendedNanos)) {
                 call.report(LEADER_LOSS, "STREAM_STAYS", "requires a leader, but outlasts the grace period");
             }
         }

@@ -68,7 +68,7 @@ public final class ProcessOracle {
         this.oracles = oracles;
         this.node = node;
         admission = new AdmissionOracle(cluster, node);
-        leaderLoss = new LeaderLossOracle(cluster, node);
+        leaderLoss = new LeaderLossOracle(cluster, oracles.stalls, node);
         leaks = new LeakOracle(cluster, node);
         localIndex = cluster.committedIndex();
     }

@@ -45,6 +45,7 @@ public final class ServerOracles {
     private final AvailabilityOracle availability;
     private final UnknownOutcomeOracle unknown;
     private final WatchOracle watches;
+    final SharedStalls stalls;
     private final TimerOracle timers;
     private final EventOracle events;
     private final VersionOracle versions;
@@ -71,6 +72,7 @@ public final class ServerOracles {
         retention = new RetentionOracle(cluster, log);
         fencing = new FencingOracle(cluster);
         application = new ApplicationOracle(cluster);
+        stalls = new SharedStalls(cluster);
         timers = new TimerOracle(cluster);
         events = new EventOracle(cluster);
         versions = new VersionOracle(cluster);

@@ -96,6 +96,13 @@ public final class StreamOracle {
         }
     }
 
+    /** The size of the events up to a revision that its watches still lack. */
+    long bytesDue(long revision) {
+        return watches.values().stream()
+                .mapToLong(it -> it.cursor().bytesDue(revision, it.options().previous()))
+                .sum();
+    }
+
     private void onCreated(WatchReply.Created created) {
         if (created.revision() < log.at(creatingIndex).store().revision()) {
             report("STALE_START", "created a watch at revision " + created.revision() + ", which it had passed");

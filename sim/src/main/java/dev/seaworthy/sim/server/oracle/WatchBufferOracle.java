@@ -2,21 +2,44 @@ package dev.seaworthy.sim.server.oracle;
 
 import static dev.seaworthy.sim.event.Sentence.node;
 
+import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.server.watch.WatchBufferLimits;
 import dev.seaworthy.server.watch.WatchReply;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that the unread events of a process's watch streams are bounded, and that only stalled streams are aborted.
+ * Checks that the unread events of a process's watch streams are bounded, that only stalled streams are aborted, and
+ * that a stream with credit does not wait while a reserve has space for its events.
  */
 public final class WatchBufferOracle {
+    private static final int PAIR_BYTES = 72;
+
     private final ClusterFacts cluster;
     private final int node;
     private final WatchBufferLimits limits;
 
     /** By stream, a lower bound on the size of the batch that has used up its credit. */
     private final Map<StreamOracle, Long> unread = new LinkedHashMap<>();
+
+    private final Map<StreamOracle, Progress> streams = new LinkedHashMap<>();
+
+    /** @param earlierBytes how much its stream had sent before it */
+    private record Batch(long bytes, long earlierBytes) {
+        boolean mayUse(WatchBufferLimits.Reserve reserve) {
+            return bytes <= reserve.batchBytesMax() && earlierBytes >= reserve.readBytesMin();
+        }
+    }
+
+    /** What a stream has sent, and what of that may still be in memory. */
+    private static final class Progress {
+        private final List<Batch> inMemory = new ArrayList<>();
+        private long sentBytes;
+        private boolean hasCredit = true;
+        private boolean hasEnded;
+    }
 
     public WatchBufferOracle(ClusterFacts cluster, int node, WatchBufferLimits limits) {
         this.cluster = cluster;
@@ -31,6 +54,14 @@ public final class WatchBufferOracle {
         if (others >= limits.bytesMax()) {
             cluster.report("Memory", "WATCH_BUFFERS", node(node), " sends events, with " + others + " bytes unread");
         }
+        Progress progress = streams.computeIfAbsent(stream, any -> new Progress());
+        Batch batch = new Batch(
+                reply.events().stream()
+                        .mapToLong(it -> sizeOf(it.key(), it.after(), reply.previous() ? it.before() : null))
+                        .sum(),
+                progress.sentBytes);
+        progress.inMemory.add(batch);
+        progress.sentBytes += batch.bytes();
         if (credit <= 1) {
             long bytes =
                     reply.events().stream().mapToLong(it -> it.key().length).sum();
@@ -38,14 +69,73 @@ public final class WatchBufferOracle {
         }
     }
 
-    /** The stream has credit again, or has ended. */
+    /** The size that the limits give an event. Either pair may be null. */
+    static long sizeOf(byte[] key, KeyValue after, KeyValue previous) {
+        long bytes = PAIR_BYTES + (long) key.length + (after == null ? 0 : after.value().length);
+        return previous == null ? bytes : bytes + sizeOf(key, previous, null);
+    }
+
+    /** The stream has passed its replies, if any, to the network. */
+    public void onFlushed(StreamOracle stream, boolean hasCredit) {
+        streams.computeIfAbsent(stream, any -> new Progress()).hasCredit = hasCredit;
+        if (hasCredit) {
+            streams.get(stream).inMemory.clear();
+        }
+    }
+
+    /** The stream has credit again, or its replies are gone. */
     public void onRead(StreamOracle stream) {
         unread.remove(stream);
+        if (streams.containsKey(stream) && streams.get(stream).hasEnded) {
+            streams.remove(stream);
+        } else if (streams.containsKey(stream)) {
+            onFlushed(stream, true);
+        }
+    }
+
+    /** The stream gets no further events. */
+    public void onEnded(StreamOracle stream) {
+        if (streams.containsKey(stream)) {
+            streams.get(stream).hasEnded = true;
+        }
+    }
+
+    /** The same, if the watch core has ended it without an error. */
+    public void onCompleted(StreamOracle stream) {
+        unread.remove(stream);
+        onEnded(stream);
+    }
+
+    /** The watch core knows this revision, and has nothing to do for now. */
+    public void onIdle(long revision) {
+        List<Batch> inMemory =
+                streams.values().stream().flatMap(it -> it.inMemory.stream()).toList();
+        streams.forEach((stream, progress) -> {
+            if (!inMemory.isEmpty() && progress.hasCredit && !progress.hasEnded) {
+                Batch due = new Batch(stream.bytesDue(revision), progress.sentBytes);
+                if (due.bytes() > 0 && limits.reserves().stream().anyMatch(it -> hasSpace(it, due, inMemory))) {
+                    cluster.report(
+                            WatchOracle.WATCHES,
+                            "READER_WAITS",
+                            node(node),
+                            " withholds " + due.bytes() + " bytes from a watcher that reads, because others do not");
+                }
+            }
+        });
+    }
+
+    private static boolean hasSpace(WatchBufferLimits.Reserve reserve, Batch batch, List<Batch> inMemory) {
+        long usedBytes = inMemory.stream()
+                .filter(it -> it.mayUse(reserve))
+                .mapToLong(Batch::bytes)
+                .sum();
+        return batch.mayUse(reserve) && usedBytes + reserve.batchBytesMax() <= reserve.bytes();
     }
 
     /** @param blockedNanos for how long the stream has had no credit */
     public void onAborted(StreamOracle stream, long blockedNanos) {
         unread.remove(stream);
+        streams.remove(stream);
         if (cluster.machine(node).clock().advanceMax(blockedNanos) < limits.stallNanos()) {
             cluster.report(WatchOracle.WATCHES, "ABORTED_EARLY", node(node), " aborts a stream that is not stalled");
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * Compares what watchers get with the committed history: every event in the watched keys, once, in order, those of a
@@ -127,6 +128,15 @@ public final class WatchOracle {
         /** The first revision of the store whose events the watch still lacks; 0 if it has them all. */
         public long firstMissing() {
             return firstMissing(store.revision());
+        }
+
+        /** The size of the revisions up to this one that the watch has not received completely. */
+        long bytesDue(long last, boolean withPrevious) {
+            return LongStream.rangeClosed(next, Math.min(last, store.revision()))
+                    .boxed()
+                    .flatMap(revision -> visible(revision).stream())
+                    .mapToLong(it -> WatchBufferOracle.sizeOf(it.key(), it.after(), withPrevious ? it.before() : null))
+                    .sum();
         }
 
         private long firstMissing(long last) {

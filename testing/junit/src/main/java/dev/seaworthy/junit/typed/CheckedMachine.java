@@ -196,6 +196,11 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
     }
 
     @Override
+    public boolean restoresInBackground() {
+        return machine.restoresInBackground();
+    }
+
+    @Override
     public byte[] query(byte[] query) {
         return explained(() -> machine.query(query));
     }
