@@ -39,6 +39,10 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-node</artifactId>
         </dependency>
         <dependency>

@@ -41,7 +41,7 @@ class DependencyRulesTest {
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
             entry("service", Set.of("engine", "storage", "kv", "server", "node", "etcd", "retry", "client")),
-            entry("sweep", Set.of("engine", "storage", "kv", "server", "sim", "node", "service")),
+            entry("sweep", Set.of("engine", "storage", "kv", "server", "sim", "node", "service", "typed")),
             entry("zoo", Set.of("engine", "storage", "sim", "sweep")),
             entry("campaign", Set.of("engine", "storage", "kv", "checker", "sim", "sweep", "zoo")),
             entry("torture", Set.of("kv", "checker", "node", "etcd", "client", "service")),

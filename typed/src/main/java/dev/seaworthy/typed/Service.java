@@ -4,7 +4,7 @@ import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.typed.runtime.Contract;
 import dev.seaworthy.typed.runtime.Definition;
-import dev.seaworthy.typed.runtime.DiskMachine;
+import dev.seaworthy.typed.runtime.DiskFactory;
 import dev.seaworthy.typed.runtime.MemoryMachine;
 import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public final class Service<S> {
 
     /** Returns a factory of state machines with their tables in LevelDB. */
     public DurableStateMachine.Factory onDisk() {
-        return directory -> DiskMachine.open(definition, directory, budget);
+        return new DiskFactory(definition, budget);
     }
 
     /**

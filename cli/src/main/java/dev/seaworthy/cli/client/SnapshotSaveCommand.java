@@ -23,8 +23,10 @@ import dev.seaworthy.service.repair.StoppedMember;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -69,6 +71,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
                     + "Requires --allow-stale.")
     private Path data;
 
+    @Option(names = "--also-read", paramLabel = "DIR", description = Consent.ALSO_READ)
+    private List<Path> others = new ArrayList<>();
+
     @Option(
             names = "--state-machine",
             paramLabel = "CLASS",
@@ -98,6 +103,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         if (data != null && !allowStale) {
             throw new BadInputException("--data requires --allow-stale: one directory may lack acknowledged writes");
         }
+        if (data == null && !others.isEmpty()) {
+            throw new BadInputException("--also-read requires --data");
+        }
         if (stateMachine != null && (data == null || groups.isGiven())) {
             throw new BadInputException("--state-machine is only for the --data of a member");
         }
@@ -113,10 +121,10 @@ final class SnapshotSaveCommand implements Callable<Integer> {
 
     private int fromDirectory(Path part) throws IOException {
         if (groups.isGiven()) {
-            new GroupSave(groups.one(), allowStale, terminal).fromDirectory(data, part);
+            new GroupSave(groups.one(), allowStale, terminal).fromDirectories(data, others, part);
             return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
         }
-        try (StoppedMember member = new StoppedMember(data, terminal)) {
+        try (StoppedMember member = new StoppedMember(data, others, terminal)) {
             member.save(StateMachineClass.instantiate(stateMachine), part);
         }
         progress.erase();

@@ -4,6 +4,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.cli.recovery.Terminal;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,9 @@ final class MemberRecover {
             description = "The state machine that the cluster runs beside its store, as for 'seaworthy node'; default: "
                     + "the variable SEAWORTHY_NODE_STATE_MACHINE, else the one in the file.")
     private String stateMachine;
+
+    @Option(names = "--also-read", paramLabel = "DIR", description = Consent.ALSO_READ)
+    List<Path> others = new ArrayList<>();
 
     @Mixin
     private RevisionBump bump;
@@ -93,6 +98,7 @@ final class MemberRecover {
                 Optional.ofNullable(config).map(it -> new Settings(it, file));
         Optional<MemberRecovery.Result> result = new MemberRecovery(
                         data,
+                        others,
                         StateMachineClass.instantiate(stateMachine),
                         bump.amount(),
                         () -> ClusterInitializer.randomId(random),

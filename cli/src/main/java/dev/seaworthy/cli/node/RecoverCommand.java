@@ -99,6 +99,10 @@ public final class RecoverCommand implements Callable<Integer> {
                 return onFiles(() -> member.run(new Terminal(options, progress, consent), options.json()));
             }
         }
+        if (!member.others.isEmpty()) {
+            throw new BadInputException("to combine the directories of hosts, give --also-read to 'seaworthy snapshot"
+                    + " save', and restore that backup");
+        }
         if (member.isGiven()) {
             throw new BadInputException("--config, --state-machine and --bump-revision are for members, not for hosts");
         }

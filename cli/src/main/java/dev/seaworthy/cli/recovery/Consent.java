@@ -13,8 +13,11 @@ public final class Consent {
     public static final String DAMAGE = "Go on even if the survivor may have lost entries, with its newest"
             + " intact snapshot or database and the sound entries after it.";
     public static final String DAMAGED_DATABASE =
-            "Go on even if the database of a durable state machine fails its verification or"
-                    + " has lost commands. One that cannot be opened is replaced by an empty one.";
+            "Go on even if the database of a durable state machine is damaged or has lost commands, and the log"
+                    + " cannot rebuild it. A typed service keeps its readable rows.";
+
+    public static final String ALSO_READ = "The directory of another stopped member or host of the cluster, for what is"
+            + " damaged or missing in --data. It is not changed. May be repeated; default: none.";
 
     /** What releases before 0.3.0 asked for, and runbooks still contain. */
     private static final String EARLIER_WORDS = "the others are gone for good";

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * An open {@link DurableStateMachine} with the sessions, timers and events that its records hold. Synchronous, so tools
@@ -49,10 +50,29 @@ public final class Database {
     /** Reads the records of a state machine that has just been opened. Closes it if that fails. */
     public static Database open(DurableStateMachine machine, ApplicationLimits applicationLimits, DurableLimits limits)
             throws Exception {
+        return open(machine, applicationLimits, limits, null);
+    }
+
+    /** The same for a salvaged database. Records after a missing one are discarded, which is reported as a loss. */
+    public static Database openSalvaged(DurableStateMachine machine, ApplicationLimits limits, Consumer<String> losses)
+            throws Exception {
+        return open(machine, limits, DurableLimits.DEFAULT, losses);
+    }
+
+    /** @param losses null unless it was salvaged */
+    private static Database open(
+            DurableStateMachine machine,
+            ApplicationLimits applicationLimits,
+            DurableLimits limits,
+            Consumer<String> losses)
+            throws Exception {
         Objects.requireNonNull(machine, "the factory returned null instead of a DurableStateMachine");
         try {
             Database database = new Database(machine, applicationLimits, limits);
-            database.readRecords();
+            database.readRecords(losses != null);
+            if (losses != null && database.discardLaterRecords()) {
+                losses.accept("what has changed in sessions, timers and events after entry " + database.lastCommand());
+            }
             database.state = machine.stateDigest();
             return database;
         } catch (Exception e) {
@@ -65,7 +85,7 @@ public final class Database {
         }
     }
 
-    private void readRecords() throws Exception {
+    private void readRecords(boolean mayHaveGap) throws Exception {
         CommitRecord snapshot = CommitRecord.read(machine, 0);
         if (snapshot != null) {
             application.restore(new ByteArrayInputStream(snapshot.body()));
@@ -73,7 +93,9 @@ public final class Database {
         }
         for (int slot = 1; slot <= CommitRecord.SLOT_MAX; slot++) {
             CommitRecord delta = CommitRecord.read(machine, slot);
-            if (delta == null || delta.previousIndex() < lastCommand()) {
+            if (delta == null
+                    || delta.previousIndex() < lastCommand()
+                    || mayHaveGap && delta.previousIndex() > lastCommand()) {
                 break;
             } else if (delta.previousIndex() > lastCommand()) {
                 throw new IllegalStateException("the record in slot " + slot + " follows entry " + delta.previousIndex()
@@ -84,6 +106,20 @@ public final class Database {
             count(delta);
         }
         visibleIndex = lastCommand();
+    }
+
+    /** Returns whether there were any. */
+    private boolean discardLaterRecords() throws Exception {
+        boolean hasFound = false;
+        for (int slot = Math.max(1, nextSlot); slot <= CommitRecord.SLOT_MAX; slot++) {
+            CommitRecord delta = CommitRecord.read(machine, slot);
+            if (delta != null && delta.previousIndex() >= lastCommand()) {
+                machine.commit(slot, new CommitRecord(slot, -1, new byte[0]).encode());
+                hasFound = true;
+            }
+        }
+        machine.sync();
+        return hasFound;
     }
 
     private void replay(DataInputStream batch) throws IOException {

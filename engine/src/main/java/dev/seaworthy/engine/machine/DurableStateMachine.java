@@ -3,6 +3,7 @@ package dev.seaworthy.engine.machine;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * A state machine that keeps its state in an embedded database, which may be larger than the heap.
@@ -29,6 +30,19 @@ public interface DurableStateMachine extends CommandHandler {
          *     between calls
          */
         DurableStateMachine open(Path directory) throws Exception;
+
+        /**
+         * Copies what is readable of a damaged database, with its records, into a sound one. A recovery calls this if
+         * the log cannot rebuild the database. By default, it does nothing.
+         *
+         * @param damaged the files of a closed database, which must not be changed
+         * @param directory exists and is empty. Its files need no sync
+         * @param losses takes a phrase for the operator about each part that is lost; none if the copy is complete
+         * @return false if this is not supported
+         */
+        default boolean salvage(Path damaged, Path directory, Consumer<String> losses) throws Exception {
+            return false;
+        }
     }
 
     /** The part of a checkpoint that takes long. */

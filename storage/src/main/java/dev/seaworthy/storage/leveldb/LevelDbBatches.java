@@ -32,6 +32,11 @@ final class LevelDbBatches implements LevelDbLogScan.Visitor {
         this.changes = changes;
     }
 
+    /** The sequence number of the change that is being visited. */
+    long sequence() {
+        return nextChange;
+    }
+
     boolean continuesAnotherFile() {
         return continuesAnotherFile;
     }

@@ -31,6 +31,7 @@ public final class LevelDbPairs {
     private static final int TRAILER_BYTES = 5;
     private static final int PUT = 1;
     private static final long MAGIC = 0xdb4775248b80fb57L;
+    private static final int EMPTY_BLOCK_BYTES = 2 * Integer.BYTES;
 
     /** Reads a value again, without verifying it. */
     public interface Location {
@@ -59,15 +60,33 @@ public final class LevelDbPairs {
         if (log.matches()) {
             visitLog(file, log.group(1) == null ? 0 : Integer.parseInt(log.group(1)), visitor);
         } else if (TABLE.matcher(name).matches()) {
-            try (RandomFile table = RandomFile.forReading(file)) {
-                List<Block> indexed = indexedBlocks(table);
-                for (Block block : indexed.isEmpty() ? leadingBlocks(file) : indexed) {
-                    visitBlock(table, block, (key, value, location) -> {
-                        if (key.length > Long.BYTES && key[key.length - Long.BYTES] == PUT) {
-                            visitor.onPut(Arrays.copyOf(key, key.length - Long.BYTES), value, location);
-                        }
-                    });
+            Visitor puts = (key, value, location) -> {
+                if (key.length > Long.BYTES && key[key.length - Long.BYTES] == PUT) {
+                    visitor.onPut(Arrays.copyOf(key, key.length - Long.BYTES), value, location);
                 }
+            };
+            visitTable(file, puts, () -> {});
+        }
+    }
+
+    /**
+     * Visits the puts and deletions of a table in the order of their keys, which still have their tags.
+     *
+     * @param onGap called where a part is unreadable
+     */
+    static void visitTable(Path file, Visitor visitor, Runnable onGap) throws IOException {
+        try (RandomFile table = RandomFile.forReading(file)) {
+            List<Block> indexed = indexedBlocks(table);
+            for (Block block : indexed.isEmpty() ? leadingBlocks(file) : indexed) {
+                if (block.bytes() == EMPTY_BLOCK_BYTES) {
+                    // The block of metadata follows the last data.
+                    return;
+                } else if (!visitBlock(table, block, visitor)) {
+                    onGap.run();
+                }
+            }
+            if (indexed.isEmpty()) {
+                onGap.run();
             }
         }
     }
@@ -154,10 +173,11 @@ public final class LevelDbPairs {
         return in.getInt(block.bytes() + 1) == checksum ? in : null;
     }
 
-    private static void visitBlock(RandomFile table, Block block, Visitor visitor) throws IOException {
+    /** Returns false if the block is damaged. */
+    private static boolean visitBlock(RandomFile table, Block block, Visitor visitor) throws IOException {
         ByteBuffer in = readSound(table, block);
         if (in == null || in.get(block.bytes()) != 0) {
-            return;
+            return false;
         }
         // The block ends with the offsets of its uncompressed keys, and their number.
         in.limit(block.bytes() - Integer.BYTES * (1 + in.getInt(block.bytes() - Integer.BYTES)));
@@ -171,6 +191,7 @@ public final class LevelDbPairs {
             in.get(value);
             visitor.onPut(key, value, file -> file.readFully(offset, size));
         }
+        return true;
     }
 
     /** Reads a number with 7 bits in each byte, the lowest first. */

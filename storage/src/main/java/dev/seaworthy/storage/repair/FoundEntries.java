@@ -6,8 +6,10 @@ import dev.seaworthy.storage.EntryRecord;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.log.LogScan;
+import dev.seaworthy.storage.records.LogChain;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,23 +56,52 @@ final class FoundEntries {
         addExtent(first, last, source);
     }
 
-    private void addExtent(LogEntry first, long last, Source source) {
-        if (first == null) {
-            return;
+    /**
+     * Adds the entries of another replica of the same log.
+     *
+     * @throws StoreException if the two have different entries with the same term and index
+     */
+    void addAll(FoundEntries other) {
+        List<Extent> extents = other.terms.values().stream()
+                .flatMap(it -> it.values().stream())
+                .toList();
+        for (Extent extent : extents) {
+            find(extent.term(), extent.last()).ifPresent(own -> requireSame(own.getValue(), extent, extent.last()));
         }
-        Extent extent = new Extent(first.term(), first.index(), last, source);
-        TreeMap<Long, Extent> extents = terms.computeIfAbsent(first.term(), term -> new TreeMap<>());
-        Map.Entry<Long, Extent> before = extents.floorEntry(first.index());
+        extents.forEach(this::add);
+        covered.addAll(other.covered);
+    }
+
+    private static void requireSame(Extent one, Extent other, long index) {
+        LogEntry first = EntryRecord.decode(index, records(one, index).get(index));
+        LogEntry second = EntryRecord.decode(index, records(other, index).get(index));
+        if (first.timeNanos() != second.timeNanos() || !Arrays.equals(first.payload(), second.payload())) {
+            throw new StoreException("the directories have different histories, which differ in entry " + index
+                    + " of term " + one.term() + ": use only one of them");
+        }
+    }
+
+    private void addExtent(LogEntry first, long last, Source source) {
+        if (first != null) {
+            add(new Extent(first.term(), first.index(), last, source));
+        }
+    }
+
+    private void add(Extent extent) {
+        long last = extent.last();
+        TreeMap<Long, Extent> extents = terms.computeIfAbsent(extent.term(), term -> new TreeMap<>());
+        Map.Entry<Long, Extent> before = extents.floorEntry(extent.first());
         if (before == null || before.getValue().last() < last) {
-            extents.subMap(first.index(), last + 1).values().removeIf(it -> it.last() <= last && covered.add(it));
-            extents.put(first.index(), extent);
+            extents.subMap(extent.first(), last + 1).values().removeIf(it -> it.last() <= last && covered.add(it));
+            extents.put(extent.first(), extent);
         } else {
             covered.add(extent);
         }
     }
 
     private Optional<Map.Entry<Long, Extent>> find(long term, long index) {
-        return Optional.ofNullable(terms.get(term).floorEntry(index))
+        return Optional.ofNullable(terms.get(term))
+                .map(it -> it.floorEntry(index))
                 .filter(it -> it.getValue().last() >= index);
     }
 
@@ -94,7 +125,7 @@ final class FoundEntries {
         for (long term : terms.tailMap(base.term()).keySet()) {
             long first = Math.max(base.index() + 1, terms.get(term).firstKey());
             long end = Math.min(endOf(term, first), term == limit.term() ? limit.index() : Long.MAX_VALUE);
-            if (term <= limit.term() && first <= end) {
+            if (term <= limit.term() && first <= end && !contradicts(term, base)) {
                 Optional<TreeMap<Long, Long>> path =
                         first == base.index() + 1 ? Optional.of(new TreeMap<>()) : pathTo(term, first, branches);
                 path.ifPresent(it -> it.put(first, term));
@@ -104,6 +135,29 @@ final class FoundEntries {
         EntryId last = branches.isEmpty() ? base : branches.lastKey();
         TreeMap<Long, Long> path = branches.get(last);
         return new EntryRun(base, last, first -> read(path, first, last.index()));
+    }
+
+    /** Whether the leader of a term had another entry in the place of a committed one. Its entries are then void. */
+    private boolean contradicts(long term, EntryId committed) {
+        if (committed.term() == 0 || term == committed.term()) {
+            return false;
+        }
+        List<Long> hashes =
+                versions(term, committed.index() + 1).map(EntryRecord::beforeOf).toList();
+        return terms.get(term).firstKey() <= committed.index()
+                || !hashes.isEmpty()
+                        && terms.keySet().stream()
+                                .filter(it -> it != committed.term())
+                                .flatMap(it -> versions(it, committed.index()))
+                                .map(EntryRecord::chainOf)
+                                .anyMatch(hashes::contains);
+    }
+
+    /** Whether a log has begun with a snapshot of this entry, and still has the next one. */
+    boolean hasSuccessorOfSnapshot(EntryId base) {
+        return terms.keySet().stream()
+                .flatMap(term -> versions(term, base.index() + 1))
+                .anyMatch(it -> EntryRecord.beforeOf(it) == LogChain.beginning(base));
     }
 
     /** A copy of the branch that has the predecessor of an entry. */
@@ -122,6 +176,9 @@ final class FoundEntries {
 
     /** All records of one entry. */
     private Stream<byte[]> versions(long term, long index) {
+        if (find(term, index).isEmpty()) {
+            return Stream.empty();
+        }
         return Stream.concat(terms.get(term).headMap(index, true).values().stream(), covered.stream())
                 .filter(it -> it.term() == term && it.first() <= index && index <= it.last())
                 .map(it -> records(it, index).get(index));

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DataDirectory;
@@ -20,6 +21,7 @@ import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,12 +55,15 @@ public final class Salvage implements AutoCloseable {
     private final DirectoryLock lock;
     private final DirectoryScan scan;
 
+    /** Other directories of the cluster. */
+    private final List<Salvage> others = new ArrayList<>();
+
     private Salvage(Path data, boolean isStopped) {
         this.data = data;
         identity = readIdentity();
         if (isStopped && identity.isPresent()) {
             OwnerMarkers.require(data);
-            judge();
+            judge(/* retries= */ true);
         }
         lock = isStopped ? DirectoryLock.acquireIfExists(data) : null;
         try {
@@ -77,6 +82,30 @@ public final class Salvage implements AutoCloseable {
      */
     public static Salvage ofStopped(Path data) {
         return new Salvage(data, true);
+    }
+
+    /**
+     * The same, with each entry and snapshot from whichever directory has a sound copy.
+     *
+     * @param others of other members or hosts. A replica in them that has diverged is not used
+     * @throws StoreException also if one belongs to another cluster
+     */
+    public static Salvage ofStopped(Path data, List<Path> others) {
+        Salvage salvage = ofStopped(data);
+        try {
+            for (Path path : others) {
+                Salvage other = ofStopped(path);
+                salvage.others.add(other);
+                if (other.clusterId() == 0 || other.clusterId() != salvage.clusterId()) {
+                    throw new StoreException(path + " is not known to be a data directory of the same cluster as "
+                            + data + ": leave it out");
+                }
+            }
+            return salvage;
+        } catch (RuntimeException e) {
+            salvage.close();
+            throw e;
+        }
     }
 
     /** Reads the directory of this process. Its log may change meanwhile, and a read then fails. */
@@ -98,7 +127,7 @@ public final class Salvage implements AutoCloseable {
         }
     }
 
-    private void judge() {
+    private void judge(boolean retries) {
         try {
             if (!HostDirectory.isOfHost(data)) {
                 opened.put(DirectoryScan.MEMBER, Inspector.inspect(data));
@@ -120,6 +149,10 @@ public final class Salvage implements AutoCloseable {
             unopened = "the log's folder " + e.reason();
         } catch (StoreException e) {
             unopened = "its log could not be checked (" + e.getMessage() + ")";
+            if (retries) {
+                // The error may pass, and only the log names a snapshot whose file is lost.
+                judge(/* retries= */ false);
+            }
         }
     }
 
@@ -148,7 +181,17 @@ public final class Salvage implements AutoCloseable {
     }
 
     public IntactCopy ofMember() {
-        return ofReplica(DirectoryScan.MEMBER, DirectoryScan.MEMBER);
+        return bestCopy(all().map(it -> it.judged(DirectoryScan.MEMBER, DirectoryScan.MEMBER)), /* ofMember= */ true);
+    }
+
+    private Stream<Salvage> all() {
+        return Stream.concat(Stream.of(this), others.stream());
+    }
+
+    private static IntactCopy bestCopy(Stream<FoundReplica.Judged> found, boolean ofMember) {
+        List<FoundReplica.Judged> replicas = new ArrayList<>(found.toList());
+        replicas.subList(1, replicas.size()).removeIf(FoundReplica.Judged::hasDiverged);
+        return FoundReplica.bestCopy(replicas, ofMember);
     }
 
     /** The groups of a host in ascending order, beginning with the catalog. */
@@ -162,7 +205,30 @@ public final class Salvage implements AutoCloseable {
 
     /** The copy is empty if the host has no replica of the group. */
     public IntactCopy ofGroup(long groupId) {
-        return ofReplica(groupId, newestReplicaId(groupId).orElse(0L));
+        List<Salvage> hosts =
+                all().filter(it -> it.newestReplicaId(groupId).isPresent()).toList();
+        return hosts.isEmpty()
+                ? ofReplica(groupId, 0)
+                : bestCopy(
+                        hosts.stream()
+                                .filter(it -> it.continuesLogOf(hosts.get(0), groupId)
+                                        || hosts.get(0).continuesLogOf(it, groupId))
+                                .map(it ->
+                                        it.judged(groupId, it.replicaOf(groupId).diskId())),
+                        /* ofMember= */ false);
+    }
+
+    /** A restore begins a new log, whose terms and indexes may repeat those of the retired replicas. */
+    private boolean continuesLogOf(Salvage other, long groupId) {
+        Member own = replicaOf(groupId);
+        Inspection.Log log = judged(groupId, own.diskId()).opened().log();
+        return groupId == GroupCatalog.GROUP_ID
+                || own.diskId() == other.replicaOf(groupId).diskId()
+                || log != null && StoppedHost.configurationOf(log).members().contains(other.replicaOf(groupId));
+    }
+
+    private Member replicaOf(long groupId) {
+        return new Member(nodeId(), newestReplicaId(groupId).orElseThrow());
     }
 
     public Optional<Long> newestReplicaId(long groupId) {
@@ -181,16 +247,19 @@ public final class Salvage implements AutoCloseable {
 
     /** Verifies the replica's snapshot on each call. */
     public IntactCopy ofReplica(long groupId, long replicaId) {
+        return FoundReplica.bestCopy(List.of(judged(groupId, replicaId)), /* ofMember= */ false);
+    }
+
+    private FoundReplica.Judged judged(long groupId, long replicaId) {
         Inspection verdict = opened.get(groupId);
         if (verdict == null || groupId != DirectoryScan.MEMBER && replicaIdOf(verdict) != replicaId) {
             String why =
                     Stream.concat(Stream.of(unopened), scan.unreadable.stream()).collect(Collectors.joining("; "));
             verdict = new Inspection(null, new Verdict.Amnesia(why), null, null, List.of(), 0, List.of());
         }
-        return scan.replicas
-                .getOrDefault(groupId, new TreeMap<>())
-                .getOrDefault(replicaId, new FoundReplica())
-                .bestCopy(verdict);
+        return new FoundReplica.Judged(
+                scan.replicas.getOrDefault(groupId, new TreeMap<>()).getOrDefault(replicaId, new FoundReplica()),
+                verdict);
     }
 
     /** How to get the intact copies served again, if the directory is damaged. */
@@ -210,6 +279,7 @@ public final class Salvage implements AutoCloseable {
 
     @Override
     public void close() {
+        others.forEach(Salvage::close);
         if (lock != null) {
             lock.close();
         }

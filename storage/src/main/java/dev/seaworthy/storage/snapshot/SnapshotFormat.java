@@ -1,12 +1,16 @@
 package dev.seaworthy.storage.snapshot;
 
+import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.RecordChecksum;
 import dev.seaworthy.storage.records.SnapshotMetaCodec;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -51,6 +55,31 @@ public final class SnapshotFormat {
         return name.append(hex.toHexDigits(snapshot.digestHigh()))
                 .append(hex.toHexDigits(snapshot.digestLow()))
                 .toString();
+    }
+
+    /** The last entry of the snapshot with this name. */
+    public static EntryId lastEntryOf(String name) {
+        String[] parts = name.split("-", -1);
+        return new EntryId(Long.parseLong(parts[1]), Long.parseLong(parts[0]));
+    }
+
+    /** Whether the snapshot with this name has had this content. */
+    public static boolean hasContent(String name, SnapshotView content) throws IOException {
+        ContentDigest digest = new ContentDigest();
+        content.writeTo(new OutputStream() {
+            @Override
+            public void write(int next) {
+                write(new byte[] {(byte) next}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int count) {
+                digest.add(bytes, from, count);
+            }
+        });
+        Digest found = digest.finish();
+        return name.endsWith(
+                HexFormat.of().toHexDigits(found.high()) + HexFormat.of().toHexDigits(found.low()));
     }
 
     private static StringBuilder appendPadded(StringBuilder name, long number) {

@@ -2,7 +2,9 @@ package dev.seaworthy.sweep;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ final class Damage {
 
     private final Map<String, Integer> firstWrongBytes = new TreeMap<>();
     private final List<String> done = new ArrayList<>();
+    private final List<String> snapshots;
     private final StringBuilder inCopies = new StringBuilder();
     private final StringBuilder inLog = new StringBuilder();
 
@@ -41,6 +44,7 @@ final class Damage {
         List<Path> files = Layouts.filesIn(data).stream()
                 .filter(it -> !it.getParent().endsWith(Layout.NATIVE))
                 .toList();
+        snapshots = Folders.namesIn(data.resolve(Layout.SNAPSHOTS)).toList();
         Map<String, List<Path>> byKind =
                 files.stream().collect(Collectors.groupingBy(Damage::kindOf, TreeMap::new, Collectors.toList()));
         List<String> kinds = Stream.concat(
@@ -112,6 +116,17 @@ final class Damage {
 
     boolean concernsTable() {
         return firstWrongBytes.keySet().stream().anyMatch(it -> it.endsWith(".sst"));
+    }
+
+    boolean isOneBitOfTable() {
+        return done.size() == 1 && done.get(0).startsWith("flipped") && concernsTable();
+    }
+
+    /** Whether only databases are damaged, and no snapshot has allowed the log to drop entries of this series. */
+    boolean leavesWholeLog(char series) {
+        String ofGroup = Character.forDigit(series - 'a' + 1, Character.MAX_RADIX) + "-";
+        return firstWrongBytes.keySet().stream().allMatch(it -> it.endsWith(DiskLedger.FILE))
+                && snapshots.stream().noneMatch(it -> it.startsWith(ofGroup) || SnapshotFormat.isName(it));
     }
 
     boolean concernsDatabase() {

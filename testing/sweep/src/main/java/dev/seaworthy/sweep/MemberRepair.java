@@ -137,6 +137,7 @@ final class MemberRepair implements Trial {
             operator.confirms = confirms;
             MemberRecovery recovery = new MemberRecovery(
                     Layouts.dataOf(files),
+                    List.of(),
                     SweptMember.machine(survivor.isDurable()),
                     0,
                     () -> 1L + ids.nextInt(1 << 30),
@@ -153,7 +154,7 @@ final class MemberRepair implements Trial {
         Path file = Layouts.homeOf(files).resolve("salvaged");
         Path target = file.resolveSibling("restored");
         if (Files.notExists(file)) {
-            try (StoppedMember member = new StoppedMember(Layouts.dataOf(files), operator)) {
+            try (StoppedMember member = new StoppedMember(Layouts.dataOf(files), List.of(), operator)) {
                 member.save(SweptMember.machine(survivor.isDurable()), BackupFiles.partOf(file));
             }
             Directories.rename(BackupFiles.partOf(file), file);

@@ -119,7 +119,8 @@ final class Mistakes {
     }
 
     private static void recover(Path data, UserMachine machine, long revisionBump) throws IOException {
-        new MemberRecovery(data, machine, revisionBump, () -> 5, new ObedientOperator()).run(Optional.empty());
+        new MemberRecovery(data, List.of(), machine, revisionBump, () -> 5, new ObedientOperator())
+                .run(Optional.empty());
     }
 
     static void refuseAll(List<Executable> mistakes) {

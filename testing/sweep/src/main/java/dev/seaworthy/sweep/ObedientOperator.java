@@ -1,5 +1,6 @@
 package dev.seaworthy.sweep;
 
+import static dev.seaworthy.sweep.Checks.assertEquals;
 import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.server.repair.Operator;
@@ -62,6 +63,9 @@ final class ObedientOperator implements Operator {
     void checkKept(String state, char series, int written, Damage damage) {
         if (accepts(Remedy.Accept.DAMAGED_DATABASE)) {
             assertTrue(damage.concernsDatabase(), "an intact database was called damaged");
+            if (damage.leavesWholeLog(series)) {
+                assertEquals(Values.upTo(series, written), state, "the log has every value");
+            }
             return;
         }
         int kept = Values.count(state, series);

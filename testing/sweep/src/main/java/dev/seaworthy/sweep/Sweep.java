@@ -20,7 +20,10 @@ enum Sweep {
     MEMBER_REPAIR(MemberRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
     HOST_REPAIR(HostRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
     GROUP_RESTORE(GroupRollback::setUp, EnumSet.allOf(Faults.Kind.class)),
-    LOG_REBUILD(LogRebuild::setUp, EnumSet.allOf(Faults.Kind.class));
+    LOG_REBUILD(LogRebuild::setUp, EnumSet.allOf(Faults.Kind.class)),
+    // LevelDB does not read its own writes back.
+    TABLE_REPAIR(TableRepair::setUp, EnumSet.complementOf(EnumSet.of(Faults.Kind.WRONG_WRITE))),
+    JOINT_REPAIR(JointRepair::setUp, EnumSet.allOf(Faults.Kind.class));
 
     private interface Builder {
         Trial.Setup setUp(Random random) throws IOException;

@@ -150,8 +150,13 @@ public final class Sweeps implements LongConsumer, BiFunction<String, Consumer<T
 
     private static void runSample(long seed, SortedMap<String, Long> steps) {
         for (Sweep sweep : Sweep.values()) {
-            boolean ofHosts = sweep == Sweep.HOST_REPAIR || sweep == Sweep.GROUP_RESTORE;
-            steps.put(SweepStep.word(sweep), 1L + sweep.run(seed, ofHosts ? 100 : 60));
+            int stride = switch (sweep) {
+                case HOST_REPAIR, GROUP_RESTORE -> 100;
+                // Most of their calls are those of MEMBER_REPAIR.
+                case TABLE_REPAIR, JOINT_REPAIR -> 200;
+                default -> 60;
+            };
+            steps.put(SweepStep.word(sweep), 1L + sweep.run(seed, stride));
         }
     }
 
@@ -160,6 +165,9 @@ public final class Sweeps implements LongConsumer, BiFunction<String, Consumer<T
         for (int i = 0; i < SETUPS_PER_SEED; i++) {
             runOne(Sweep.MEMBER_REPAIR.step(seed * SETUPS_PER_SEED + i, null, 0), steps);
             runOne(Sweep.HOST_REPAIR.step(seed * SETUPS_PER_SEED + i, null, 0), steps);
+            runOne(
+                    (i % 5 == 0 ? Sweep.JOINT_REPAIR : Sweep.TABLE_REPAIR).step(seed * SETUPS_PER_SEED + i, null, 0),
+                    steps);
         }
     }
 

@@ -38,6 +38,7 @@ import dev.seaworthy.storage.directory.DirectoryStartup;
 import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,6 +68,7 @@ final class SweptMember implements AutoCloseable {
     private Database database;
 
     private SnapshotMeta snapshot;
+    private EntryId baseAtStart;
     private long term;
     private long ioSeq;
     private boolean hasUncommitted;
@@ -75,8 +77,12 @@ final class SweptMember implements AutoCloseable {
         void run() throws Exception;
     }
 
-    /** @throws StoreException also if the replica would have to recover, which it cannot do alone */
     SweptMember(Path data, boolean isDurable) throws IOException {
+        this(data, machine(isDurable));
+    }
+
+    /** @throws StoreException also if the replica would have to recover, which it cannot do alone */
+    SweptMember(Path data, UserMachine machine) throws IOException {
         StoreIdentity identity = DataDirectory.identityOf(data);
         directory = DirectoryStartup.open(
                 data,
@@ -84,11 +90,11 @@ final class SweptMember implements AutoCloseable {
                 () -> DataDirectory.open(data, identity, MarkSync.LATER, LEVEL_DB, SEGMENTS),
                 DataDirectory::close,
                 warning -> {});
-        state = new CompositeStateMachine(records -> {}, isDurable ? null : memory);
+        state = new CompositeStateMachine(records -> {}, machine instanceof UserMachine.Durable ? null : memory);
         try {
-            load(directory.log().restored(), isDurable);
+            load(directory.log().restored(), machine);
         } catch (IOException | RuntimeException e) {
-            directory.close();
+            close();
             throw e;
         }
     }
@@ -115,21 +121,22 @@ final class SweptMember implements AutoCloseable {
         return isDurable ? new UserMachine.Durable(DiskLedger::new) : new UserMachine.InMemory(new MemoryLedger());
     }
 
-    private void load(Restored log, boolean isDurable) throws IOException {
+    private void load(Restored log, UserMachine machine) throws IOException {
         if (log.hardState().recovering()) {
             throw new StoreException("the member has lost entries: " + directory.verdict());
         }
         term = log.hardState().term() + 1;
         snapshot = log.start() == null ? null : log.start().snapshot();
         retained.add(snapshot == null ? EntryId.ZERO : snapshot.last());
+        baseAtStart = log.base();
         if (snapshot != null) {
             state.restore(directory.snapshots().open(snapshot));
         }
-        if (isDurable) {
+        if (machine instanceof UserMachine.Durable durable) {
             StateDirectory files = new StateDirectory(directory.path().resolve(StateDirectory.NAME));
             files.recover();
-            call(() -> database =
-                    Database.open(new DiskLedger(files.current()), ApplicationLimits.DEFAULT, DurableLimits.DEFAULT));
+            call(() -> database = Database.open(
+                    durable.factory().open(files.current()), ApplicationLimits.DEFAULT, DurableLimits.DEFAULT));
             if (database.lastCommand() < state.databaseIndex()) {
                 throw new StoreException("the database has lost commands");
             }
@@ -173,18 +180,10 @@ final class SweptMember implements AutoCloseable {
             hasUncommitted = true;
             term++;
         }
-        CommandPrefix prefix = CompositeStateMachine.APPLICATION;
-        int next = Values.count(valuesOf(KEYS), KEYS) + 1;
-        for (LogEntry entry : append(List.of(
-                put(KEYS, next, random.nextInt(random.nextBoolean() ? 100 : 16_000)),
-                prefix.add(Values.openSession()),
-                prefix.add(Values.execute(last().index() + 2, Values.of(COMMANDS, next)))))) {
-            apply(entry);
-        }
+        commit(random.nextInt(random.nextBoolean() ? 100 : 16_000));
         int choice = random.nextInt(7);
         if (database != null && choice < 3) {
-            call(database.machine()::sync);
-            state.continueAfterDatabase(database.lastCommand(), 0);
+            syncDatabase();
         }
         if (choice == 0) {
             takeSnapshot(retained.get(random.nextInt(retained.size())));
@@ -193,7 +192,45 @@ final class SweptMember implements AutoCloseable {
         }
     }
 
-    private static byte[] put(char series, int number, int paddingBytes) {
+    /** Commits one key and one command. */
+    void commit(int paddingBytes) throws IOException {
+        CommandPrefix prefix = CompositeStateMachine.APPLICATION;
+        int next = Values.count(valuesOf(KEYS), KEYS) + 1;
+        for (LogEntry entry : append(List.of(
+                put(KEYS, next, paddingBytes),
+                prefix.add(Values.openSession()),
+                prefix.add(Values.execute(last().index() + 2, Values.of(COMMANDS, next)))))) {
+            apply(entry);
+        }
+    }
+
+    private void syncDatabase() throws IOException {
+        call(database.machine()::sync);
+        state.continueAfterDatabase(database.lastCommand(), 0);
+    }
+
+    /** Takes a snapshot, and keeps the log. */
+    void takeSnapshot() throws IOException {
+        if (database != null) {
+            syncDatabase();
+        }
+        takeSnapshot(baseAtStart);
+    }
+
+    /** Appends entries of a leader with a later term than all others, which are never committed. */
+    void appendVoidEntries(int count) {
+        term += 1_000;
+        append(Collections.nCopies(count, put(Values.UNCOMMITTED, 1, 0)));
+    }
+
+    /** Writes and verifies a checkpoint, as a backup does. */
+    void checkBackup(Path folder) throws IOException {
+        Files.createDirectory(folder);
+        call(() -> database.machine().checkpoint(folder).write());
+        call(() -> database.machine().verifyCheckpoint(folder));
+    }
+
+    static byte[] put(char series, int number, int paddingBytes) {
         String key = String.format(Locale.ROOT, "%c%04d", series, number);
         return KvCodec.encode(new Put(
                 key.getBytes(ISO_8859_1),
@@ -215,7 +252,7 @@ final class SweptMember implements AutoCloseable {
         SnapshotMeta old = snapshot;
         snapshot = directory.snapshots().save(last(), 0, 0, ALONE, state.snapshot());
         directory.log().write(new StorageBatch(++ioSeq, null, 0, new LogStart(snapshot, base), List.of()));
-        retained.subList(0, retained.indexOf(base)).clear();
+        retained.subList(0, Math.max(0, retained.indexOf(base))).clear();
         if (old != null) {
             directory.snapshots().drop(old);
         }
@@ -252,5 +289,8 @@ final class SweptMember implements AutoCloseable {
     @Override
     public void close() {
         directory.close();
+        if (database != null) {
+            Checks.assertCompletes(database.machine()::close);
+        }
     }
 }

@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -101,6 +102,12 @@ public final class Definition {
     @SuppressWarnings("unchecked") // as above
     <E> ValueFormat<E> formatOf(Topic<E> topic) {
         return (ValueFormat<E>) requireDeclared(topics.get(topic), topic);
+    }
+
+    Optional<TableFormat<?, ?>> formatNamed(String name) {
+        return tables.values().stream()
+                .filter(it -> it.table.name().equals(name))
+                .findFirst();
     }
 
     private static <F> F requireDeclared(F format, Declaration declaration) {

@@ -10,6 +10,7 @@ import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -107,6 +108,10 @@ final class Dispatcher {
         PendingTimer timer = PendingTimer.decode(row);
         long now = timeFrom(Math.max(state.epochMillis(), timer.dueMillis()), context);
         state = new State(state.rows().with(key, row, null), state.position(), state.version(), now);
+        if (Arrays.equals(timer.request(), PendingTimer.LOST.request())) {
+            logFailedTimer(timerId, context.index(), new IllegalStateException("its call was lost to damage"));
+            return;
+        }
         Invocation call = Request.decode(
                         definition.contract, ServiceMethod.Kind.TIMER, timer.request(), state.version())
                 .invocation();

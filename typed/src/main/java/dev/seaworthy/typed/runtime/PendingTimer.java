@@ -6,6 +6,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A timer as it is stored: the wall-clock time at which it is due, a space, and its request. */
 record PendingTimer(long dueMillis, byte[] request) {
+    /** Stands for one whose row was lost to damage. It fails when it fires. */
+    static final PendingTimer LOST = new PendingTimer(0, "[\"$lostToDamage\"]".getBytes(StandardCharsets.UTF_8));
+
     static PendingTimer after(long epochMillis, Duration delay, byte[] request) {
         long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(delay));
         return new PendingTimer(epochMillis - Math.floorDiv(-nanos, TimeUnit.MILLISECONDS.toNanos(1)), request);

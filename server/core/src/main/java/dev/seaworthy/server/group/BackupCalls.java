@@ -12,6 +12,7 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.durable.CheckpointListener;
+import dev.seaworthy.engine.durable.DamagedCheckpointException;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -134,7 +135,7 @@ public final class BackupCalls {
         backups++;
         return new Captured(
                 GroupBackup.of(clusterId, groupId, empty, EntryId.ZERO, /* stale= */ true),
-                new GroupBackup.Content(Optional.empty(), 0, Optional.empty()),
+                GroupBackup.Content.NONE,
                 empty,
                 originOf(groupId),
                 () -> backups--);
@@ -297,6 +298,17 @@ public final class BackupCalls {
 
         @Override
         public void onFailure(Throwable cause) {
+            if (captured.head().stale() && cause instanceof DamagedCheckpointException) {
+                // Without a quorum, the database gets no commands. The log may rebuild it, or a restore salvage it.
+                checkpoints.remove(this);
+                done.accept(new GroupReply.Done<>(new Captured(
+                        captured.head(),
+                        GroupBackup.Content.NONE,
+                        captured.position(),
+                        new Origin(GroupRecovery.Source.FILES, captured.origin().halts()),
+                        captured.release())));
+                return;
+            }
             fail(refused("the checkpoint of group " + groupId + " has failed: " + cause));
         }
 

@@ -89,10 +89,7 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
             GroupBackup head = GroupBackup.read(backup, reader);
             reader.applyBatch();
             SurvivingDatabase database = reader.database;
-            if (head.stale() && reader.hasFiles) {
-                // The others are checkpoints, which their source has verified.
-                database.verify();
-            }
+            database.repair();
             EntryId start = startAfter(head, database.lastCommand());
             database.finish(List.of(restartOfEvents(start, database.timeNanos())));
             byte[] state = DurableApplication.encodeSnapshot(database.lastCommand());
@@ -100,7 +97,8 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
         }
     }
 
-    private static LogEntry restartOfEvents(EntryId start, long timeNanos) {
+    /** The command that voids the positions of all earlier events. */
+    public static LogEntry restartOfEvents(EntryId start, long timeNanos) {
         return new LogEntry(
                 start.index(),
                 start.term(),
@@ -126,11 +124,17 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
         private long batchBytes;
         private long requiredIndex;
         private boolean hasFiles;
+        private boolean isStale;
         private SurvivingDatabase database;
 
         DatabaseReader(StateFiles files, DurableStateMachine.Factory factory) {
             this.files = files;
             this.factory = factory;
+        }
+
+        @Override
+        public void onHead(GroupBackup head) {
+            isStale = head.stale();
         }
 
         @Override
@@ -164,7 +168,15 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
                 files.install();
             }
             database = new SurvivingDatabase(files, factory, limits, acceptsDamagedDatabase);
-            database.requireCommand(requiredIndex);
+            if (isStale && hasFiles) {
+                // The others are checkpoints, which their source has verified.
+                database.verify();
+            }
+            if (requiredIndex > 0) {
+                database.requireCommand(requiredIndex);
+            } else {
+                database.rebuildIfDamaged(/* isLogComplete= */ false);
+            }
         }
 
         @Override

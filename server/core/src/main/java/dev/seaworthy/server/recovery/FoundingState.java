@@ -25,6 +25,12 @@ public final class FoundingState {
                 EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view);
     }
 
+    /** Turns a new state into that of a cluster without data, and returns the last entry that it includes. */
+    public static EntryId initial(CompositeStateMachine state) {
+        NewClusterMarker.addTo(state);
+        return enableLeases(state, EntryId.ZERO);
+    }
+
     /**
      * Prepares the state of a backup. If that was taken on {@link Standby}, the new cluster is not.
      *

@@ -60,10 +60,15 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
      * @param stateIndex the last entry that the state includes; 0 without a state
      * @param database has at least the commands up to that entry
      */
-    public record Content(Optional<SnapshotView> state, long stateIndex, Optional<Checkpoint> database) {}
+    public record Content(Optional<SnapshotView> state, long stateIndex, Optional<Checkpoint> database) {
+        /** For a replica whose state cannot be captured. */
+        public static final Content NONE = new Content(Optional.empty(), 0, Optional.empty());
+    }
 
     /** Takes the parts of a backup in their order. They are verified only when {@link #read} returns. */
     public interface Reader {
+        default void onHead(GroupBackup head) {}
+
         default void onState(InputStream state) throws IOException {}
 
         default void onDatabase(Manifest manifest) throws IOException {}
@@ -188,6 +193,7 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
         DataInputStream in = new DataInputStream(new DigestInputStream(new BufferedInputStream(stream), digest));
         try {
             GroupBackup head = readHead(in);
+            reader.onHead(head);
             if (in.readBoolean()) {
                 InputStream state = new ChunkedInputStream(in);
                 reader.onState(state);

@@ -58,7 +58,10 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
             return "group " + target.groupId() + " on the hosts " + target.nodeIds() + ", from "
                     + (awaiting
                             ? "the file of an interrupted recovery"
-                            : sources.collect(Collectors.joining("; or, if that has more, ")));
+                            : sources.collect(Collectors.joining("; or, if that has more, ")))
+                    + (damaged.size() < 2
+                            ? ""
+                            : ". Together these files may have more: see --also-read of 'seaworthy snapshot save'");
         }
     }
 

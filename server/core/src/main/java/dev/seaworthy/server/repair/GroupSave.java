@@ -48,7 +48,12 @@ public record GroupSave(Optional<Long> group, boolean allowStale, Operator opera
 
     /** Writes it from the data directory of a stopped host, which stays as it is. */
     public void fromDirectory(Path data, Path target) throws IOException {
-        try (Salvage salvage = Salvage.ofStopped(data)) {
+        fromDirectories(data, List.of(), target);
+    }
+
+    /** The same with what is intact in the directories of other stopped hosts. */
+    public void fromDirectories(Path data, List<Path> others, Path target) throws IOException {
+        try (Salvage salvage = Salvage.ofStopped(data, others)) {
             if (salvage.identity().isPresent()) {
                 // Rejects the directory of a member.
                 HostDirectory.identityOf(data);

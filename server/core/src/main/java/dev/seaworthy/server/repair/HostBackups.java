@@ -77,6 +77,11 @@ public final class HostBackups {
     private boolean writeSalvaged(BackupCalls.Captured captured, OutputStream out) throws IOException {
         GroupBackup own = captured.head();
         IntactCopy[] copy = {find(captured, /* again= */ false)};
+        boolean hasState = captured.content().state().isPresent();
+        if (!hasState && copy[0].last().compareTo(own.last()) < 0) {
+            // Its replica runs, so the log has grown since the scan.
+            copy[0] = find(captured, /* again= */ true);
+        }
         Optional<Checkpoint> open = captured.content()
                 .database()
                 .filter(it -> copy[0].database()
@@ -84,7 +89,11 @@ public final class HostBackups {
                         .filter(SetAside::is)
                         .isEmpty());
         Optional<Checkpoint> database = open.isPresent() ? open : SalvageSource.filesOf(copy[0]);
-        if (copy[0].last().compareTo(own.last()) <= 0 && (database.equals(open) || hasData(captured))) {
+        if (!hasState && copy[0].last().compareTo(own.last()) < 0) {
+            throw new IOException("the database of group " + own.groupId() + " is damaged, and its files are changing");
+        } else if (hasState
+                ? copy[0].last().compareTo(own.last()) <= 0 && (database.equals(open) || hasData(captured))
+                : copy[0].last().index() == 0 && database.isEmpty()) {
             return false;
         }
         LongFunction<List<LogEntry>> entries = index -> {

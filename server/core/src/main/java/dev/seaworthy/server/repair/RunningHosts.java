@@ -221,12 +221,25 @@ final class RunningHosts {
 
     /** Sends a backup to the first host of the target, and returns when that has stored it. */
     void restore(Path file, BackupCalls.Target target, Operator operator) throws IOException {
+        try {
+            upload(file, target, /* acceptsDamage= */ false, operator);
+        } catch (HostCallException e) {
+            // Only a refusal names what is lost.
+            int advice = e.getMessage().indexOf(". " + Remedy.Accept.DAMAGED_DATABASE.text());
+            if (advice < 0 || !operator.accepts(Remedy.Accept.DAMAGED_DATABASE)) {
+                throw e;
+            }
+            operator.onWarning("group " + target.groupId() + ": "
+                    + e.getMessage().substring(0, advice).replaceFirst("(?s).*?nothing was changed, because ", ""));
+            upload(file, target, /* acceptsDamage= */ true, operator);
+        }
+    }
+
+    private void upload(Path file, BackupCalls.Target target, boolean acceptsDamage, Operator operator)
+            throws IOException {
         try (InputStream in = operator.reading("restoring group " + target.groupId(), Files.newInputStream(file))) {
             // Those that answer have shown their release, although the receiver may not have heard them yet.
-            endpoints
-                    .get(target.nodeIds().get(0))
-                    .restore(
-                            target.exempting(endpoints.keySet()), operator.accepts(Remedy.Accept.DAMAGED_DATABASE), in);
+            endpoints.get(target.nodeIds().get(0)).restore(target.exempting(endpoints.keySet()), acceptsDamage, in);
         }
     }
 

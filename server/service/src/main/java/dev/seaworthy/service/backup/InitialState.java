@@ -3,7 +3,6 @@ package dev.seaworthy.service.backup;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
@@ -12,7 +11,7 @@ import java.nio.file.Path;
 /**
  * The state with which a new cluster of servers starts: one in which leases are enabled. Release 0.1.0 refuses to start
  * with it, so the leader allows leases, users and a state machine without having heard from every member. Release 0.2.0
- * reads it like any snapshot. It has the {@link NewClusterMarker}, so the history is compacted by default. Thread-safe.
+ * reads it like any snapshot. It has the {@code NewClusterMarker}, so the history is compacted by default. Thread-safe.
  */
 public final class InitialState {
     private InitialState() {}
@@ -27,8 +26,7 @@ public final class InitialState {
      */
     public static void format(Path data, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) {
         CompositeStateMachine state = new CompositeStateMachine(members -> {});
-        NewClusterMarker.addTo(state);
-        EntryId last = FoundingState.enableLeases(state, EntryId.ZERO);
+        EntryId last = FoundingState.initial(state);
         new MemberData(identity, configuration, last, state).writeTo(data, logStore);
     }
 

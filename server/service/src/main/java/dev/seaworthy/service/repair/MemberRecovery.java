@@ -29,12 +29,13 @@ import java.util.function.LongSupplier;
  * Makes a cluster of one from the data of a stopped member. The new data is complete and verified before the old data
  * is moved away, and a repetition completes an interrupted run. Internal: not part of the supported API.
  *
+ * @param others directories of other stopped members, which are only read
  * @param machine a new, empty state machine
  * @param revisionBump what is added to the revision; 0 for nothing
  * @param newIds gives ids that no cluster or disk has had
  */
 public record MemberRecovery(
-        Path data, UserMachine machine, long revisionBump, LongSupplier newIds, Operator operator) {
+        Path data, List<Path> others, UserMachine machine, long revisionBump, LongSupplier newIds, Operator operator) {
     /** A file that describes the cluster, and so has to change with it. */
     public interface ConfigFile {
         Path path();
@@ -66,7 +67,7 @@ public record MemberRecovery(
             finish(replacement, config);
             EntryId unused = MemberData.replay(data, state);
         } else {
-            try (StoppedMember old = new StoppedMember(data, operator)) {
+            try (StoppedMember old = new StoppedMember(data, others, operator)) {
                 StoreIdentity before = old.requireReplaceable();
                 if (config.isPresent()) {
                     byte[] unused = config.get().contentFor(before);
@@ -97,7 +98,8 @@ public record MemberRecovery(
                                 + " Replace a single lost member with 'seaworthy member replace'.",
                         "Of several survivors, use the one whose log ends in the highest term and,"
                                 + " among those, with the highest entry. 'seaworthy storage inspect "
-                                + data + "' prints both."));
+                                + data
+                                + "' prints both. If it is damaged, add the directories of the others with --also-read."));
     }
 
     /** Makes the new data, and returns what it holds. The node is still what it was. */

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,7 @@ import java.util.Optional;
  * stays as it is. Not thread safe. Internal: not part of the supported API.
  */
 public final class StoppedMember implements AutoCloseable {
+    private final String name;
     private final Salvage salvage;
     private final IntactCopy copy;
     private final Operator operator;
@@ -38,10 +40,15 @@ public final class StoppedMember implements AutoCloseable {
     /** @param last the last entry that the state includes */
     public record State(CompositeStateMachine machine, EntryId last) {}
 
-    /** Throws as {@link Salvage#ofStopped} does, and if the directory is not that of a server. */
-    public StoppedMember(Path data, Operator operator) {
+    /**
+     * Throws as {@link Salvage#ofStopped(Path, List)} does, and if the directory is not that of a server.
+     *
+     * @param others directories of other stopped members, for what is damaged or missing in this one
+     */
+    public StoppedMember(Path data, List<Path> others, Operator operator) {
+        name = data + (others.isEmpty() ? "" : " together with " + others);
         this.operator = operator;
-        salvage = Salvage.ofStopped(data);
+        salvage = Salvage.ofStopped(data, others);
         try {
             if (salvage.isOfHost()) {
                 throw new StoreException(data
@@ -68,7 +75,7 @@ public final class StoppedMember implements AutoCloseable {
     /** What is kept, and what is lost. */
     String describe() {
         boolean lacksStore = copy.loss().isPresent() && copy.database().isPresent();
-        return salvage.directory() + " has " + copy.describe()
+        return name + " has " + copy.describe()
                 + copy.loss()
                         .map(why -> ", and may have lost acknowledged entries after that: " + why)
                         .orElse("")

@@ -159,11 +159,12 @@ public final class NodeStorage {
         Optional<SnapshotMeta> snapshot = Optional.ofNullable(restored.start()).map(LogStart::snapshot);
         return new IntactCopy(
                 snapshot.map(it -> () -> archive.open(it)),
+                Optional.empty(),
                 new EntryRun(
                         snapshot.map(SnapshotMeta::last).orElse(EntryId.ZERO),
                         Inspector.summarize(restored).last(),
                         first -> store.read(first, first)),
-                database,
+                database.stream().toList(),
                 Optional.empty(),
                 Configuration.NONE,
                 Optional.empty(),

@@ -1,6 +1,7 @@
 package dev.seaworthy.sweep.fs;
 
 import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.sweep.fs.LevelDbFormat.Bytes;
 import dev.seaworthy.sweep.fs.LevelDbFormat.Pair;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +29,7 @@ import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.Range;
 import org.iq80.leveldb.ReadOptions;
+import org.iq80.leveldb.Snapshot;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 
@@ -46,6 +49,11 @@ final class SimLevelDb {
 
     /** Both keys are inclusive. */
     private record Damage(byte[] first, byte[] last, int table) {}
+
+    private record Pinned(NavigableMap<byte[], Pair> pairs) implements Snapshot {
+        @Override
+        public void close() {}
+    }
 
     private final Path directory;
     private final int bufferBytes;
@@ -286,10 +294,13 @@ final class SimLevelDb {
                         .fixed(batch.count, 4)
                         .raw(batch.bytes.toByteArray())
                         .toByteArray();
-                if (!options.sync()) {
+                if (options.sync()) {
+                    appendAndSync(log, LevelDbFormat.logRecord(record, log.size()));
+                } else if (directory.toString().contains(StateFolders.ROOT)) {
+                    log.write(ByteBuffer.wrap(LevelDbFormat.logRecord(record, log.size())));
+                } else {
                     throw new AssertionError("a log is always synced");
                 }
-                appendAndSync(log, LevelDbFormat.logRecord(record, log.size()));
                 applyBatch(LevelDbFormat.wrap(record));
             }
         } catch (IOException e) {
@@ -325,21 +336,35 @@ final class SimLevelDb {
 
     public byte[] get(byte[] key, ReadOptions options) {
         requireReadable(key, key, writtenTo.getOrDefault(key, 0));
-        return pairs.containsKey(key) ? pairs.get(key).value().clone() : null;
+        Pair pair = pairsOf(options).get(key);
+        return pair == null ? null : pair.value().clone();
+    }
+
+    private NavigableMap<byte[], Pair> pairsOf(ReadOptions options) {
+        return options.snapshot() instanceof Pinned pinned ? pinned.pairs() : pairs;
+    }
+
+    public Snapshot getSnapshot() {
+        return new Pinned(new TreeMap<>(pairs));
     }
 
     public DBIterator iterator(ReadOptions options) {
-        return Partial.implement(DBIterator.class, new Cursor());
+        return Partial.implement(DBIterator.class, new Cursor(pairsOf(options)));
     }
 
     public void close() {}
 
     /** Like the binding, it moves on before it returns a pair. */
     public final class Cursor {
+        private final NavigableMap<byte[], Pair> visible;
         private byte[] key;
 
+        Cursor(NavigableMap<byte[], Pair> visible) {
+            this.visible = visible;
+        }
+
         public void seek(byte[] from) {
-            key = pairs.ceilingKey(from);
+            key = visible.ceilingKey(from);
             requireReadable(from, key, 0);
         }
 
@@ -348,7 +373,7 @@ final class SimLevelDb {
         }
 
         public Map.Entry<byte[], byte[]> peekNext() {
-            return Map.entry(key.clone(), pairs.get(key).value().clone());
+            return Map.entry(key.clone(), visible.get(key).value().clone());
         }
 
         public Map.Entry<byte[], byte[]> next() {
