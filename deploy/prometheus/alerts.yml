@@ -31,7 +31,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is down"
-          description: The cluster can lose fewer of the others than it was made for.
+          description: The cluster can lose fewer of the others than it was made for. `seaworthy status` prints the remedy.
 
       # A pod that is pending has no address, so it has no series "up".
       - alert: SeaworthyMemberUnreachable
@@ -52,7 +52,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} runs, but its replica does not answer"
-          description: It has halted, or its thread is held up. Its log says which; a halted node wants a restart or another disk.
+          description: It has halted, or its thread is held up. Its log says which, and whether a restart can help.
 
       - alert: SeaworthyLeaderChanges
         expr: increase(etcd_server_leader_changes_seen_total{job="seaworthy"}[15m]) >= 4
@@ -136,7 +136,9 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }}: its disk has lost what it had acknowledged"
-          description: The leader gives it back what is missing, and until then it does not vote. Replace the disk.
+          description: >-
+            It does not vote until a leader has sent what is missing. `seaworthy status` names the groups that have no
+            leader for that. Replace a disk that has lost data by itself.
 
       - alert: SeaworthyStateDiverged
         expr: max by (cluster, group, replica, entries, verdict) (seaworthy_raft_divergence{job="seaworthy",kind="state"})
@@ -226,4 +228,4 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} reports replicas that have halted or are lost"
-          description: Its log and `seaworthy group list` name the groups. Correct the cause, or move them.
+          description: The command `seaworthy group list` names the groups, and `seaworthy status` the remedy for each.

@@ -87,9 +87,17 @@ final class HostEvents implements HostObserver {
                 id.groupId(),
                 code,
                 evidence,
-                code == HaltCode.DIVERGED
-                        ? "Move the group off this host"
+                code.survivesRestart()
+                        ? "'seaworthy status' prints the remedy"
                         : "Fix the cause and restart the host, or move the group off it");
+    }
+
+    @Override
+    public void onRolledBack() {
+        LOG.error(
+                "host {}: its disk was rolled back, so none of its replicas votes until a leader has sent what may be"
+                        + " missing. 'seaworthy status' names the groups that have no leader for that, and the remedy",
+                self.nodeId());
     }
 
     @Override

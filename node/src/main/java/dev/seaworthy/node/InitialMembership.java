@@ -1,6 +1,8 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.Founding;
 
@@ -38,5 +40,10 @@ final class InitialMembership implements Founding {
     public void contradicted(String evidence) {
         // Once the loop has ended, there is no service left to end.
         boolean unused = inbox.add(replica -> replica.splitBrain(evidence));
+    }
+
+    @Override
+    public void onClone(Member member) {
+        boolean unused = inbox.add(replica -> new ReplicaControl(replica).onClone(member));
     }
 }

@@ -250,8 +250,7 @@ public final class DurableLogStore implements AutoCloseable {
         if (next != null) {
             HardState stored = hardState.state();
             boolean recovering = stored.recovering() || next.incarnation() > stored.incarnation();
-            HardState bound =
-                    new HardState(next.term(), next.votedFor(), next.incarnation(), recovering, next.diverged());
+            HardState bound = new HardState(next.term(), next.votedFor(), next.incarnation(), recovering, next.halt());
             if (!bound.equals(stored)) {
                 hardState.save(bound);
             }

@@ -1,10 +1,13 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.RecordChecksum;
 import dev.seaworthy.storage.records.SlotRecord;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * One copy of the hard state. Big-endian:
@@ -16,7 +19,7 @@ import dev.seaworthy.storage.records.SlotRecord;
  *   17..24  the node voted for in that term, {@link HardState#NOBODY} for none
  *   25..32  the disk of that node, 0 for none
  *   33..40  incarnation
- *   41      flags: 1 while recovering, 2 if diverged
+ *   41      flags: 1 while recovering, plus 2 after a divergence or 4 after a split brain
  *   42..45  CRC32C over the letter H and all of the above
  * </pre>
  *
@@ -37,7 +40,8 @@ public record HardStateRecord(long sequence, HardState state) {
     private static final int INCARNATION_AT = 33;
     private static final int FLAGS_AT = 41;
     private static final int RECOVERING = 1;
-    private static final int DIVERGED = 2;
+    /** The values of {@link HardState#halt}, by the bits above {@link #RECOVERING}. */
+    private static final List<HaltCode> HALTS = Arrays.asList(null, HaltCode.DIVERGED, HaltCode.SPLIT_BRAIN);
 
     /** Encodes this record as the content of a slot. */
     public byte[] encode() {
@@ -51,7 +55,7 @@ public record HardStateRecord(long sequence, HardState state) {
             BigEndian.putLong(value, DISK_AT, votedFor.diskId());
         }
         BigEndian.putLong(value, INCARNATION_AT, state.incarnation());
-        value[FLAGS_AT] = (byte) ((state.recovering() ? RECOVERING : 0) | (state.diverged() ? DIVERGED : 0));
+        value[FLAGS_AT] = (byte) ((state.recovering() ? RECOVERING : 0) | HALTS.indexOf(state.halt()) << 1);
         RecordChecksum.close(KEY, value);
         return value;
     }
@@ -68,7 +72,7 @@ public record HardStateRecord(long sequence, HardState state) {
                 && BigEndian.getLong(value, TERM_AT) >= 0
                 && BigEndian.getLong(value, NODE_AT) >= 0
                 && BigEndian.getLong(value, INCARNATION_AT) >= 0
-                && (value[FLAGS_AT] & ~(RECOVERING | DIVERGED)) == 0;
+                && Byte.toUnsignedInt(value[FLAGS_AT]) >> 1 < HALTS.size();
         if (!possible) {
             return null;
         }
@@ -79,7 +83,7 @@ public record HardStateRecord(long sequence, HardState state) {
                         votedFor(value),
                         BigEndian.getLong(value, INCARNATION_AT),
                         (value[FLAGS_AT] & RECOVERING) != 0,
-                        (value[FLAGS_AT] & DIVERGED) != 0));
+                        HALTS.get(value[FLAGS_AT] >> 1)));
     }
 
     private static Member votedFor(byte[] value) {

@@ -5,6 +5,7 @@ import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.etcd.ReplicaDetails;
 import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.PrintWriter;
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** Collects the answers to {@code seaworthy status}, and assesses the quorum of each group in them. Not thread-safe. */
@@ -30,6 +32,9 @@ final class ClusterSurvey {
     private final Map<Long, Placement> placements = new TreeMap<>();
     private final Set<Long> clusterIds = new TreeSet<>();
     private final Set<HostPort> silent = new HashSet<>();
+    /** The hosts that have answered, or from which one of those hears. */
+    private final Set<Long> heardHosts = new TreeSet<>();
+
     private final OptionalLong selected;
     private final List<Long> unasked;
     private boolean hasHosts;
@@ -57,7 +62,21 @@ final class ClusterSurvey {
 
     void addHost(HostStatusResponse host) {
         hasHosts = true;
+        heardHosts.add(host.getNode());
+        heardHosts.addAll(host.getReachableList());
         processes.add(ReplicaReport.of(host, host.getCatalog()));
+    }
+
+    /** @param pageAfter asks the same host for its replicas of the groups above this one */
+    void addHostWithReplicas(HostStatusResponse first, LongFunction<HostStatusResponse> pageAfter) {
+        addHost(first);
+        HostStatusResponse page = first;
+        while (page.getReplicasCount() > 0) {
+            for (ReplicaStatusResponse replica : page.getReplicasList()) {
+                addReplica(page, replica);
+            }
+            page = pageAfter.apply(page.getReplicas(page.getReplicasCount() - 1).getGroup());
+        }
     }
 
     void addReplica(HostStatusResponse host, ReplicaStatusResponse replica) {
@@ -92,6 +111,29 @@ final class ClusterSurvey {
                 group == GroupOption.CATALOG ? processes : groups.getOrDefault(group, List.of()),
                 known,
                 placement.hosts());
+    }
+
+    /** What is known to be wrong with the replicas of a listed group, by host. */
+    Map<Long, ReplicaFault> faultsOf(ListGroupsResponse.Group group) {
+        Map<Long, ReplicaFault> known = new TreeMap<>();
+        group.getHostsList().stream()
+                .filter(it -> hasHosts && !heardHosts.contains(it))
+                .forEach(it -> known.put(it, ReplicaFault.SILENT));
+        group.getLostHostsList().forEach(it -> known.put(it, ReplicaFault.LOST));
+        List<ReplicaReport> reports = groups.getOrDefault(group.getGroup(), List.of());
+        Map<Long, ReplicaFault> faults = new QuorumAssessment(
+                        OptionalLong.of(group.getGroup()), reports, known, group.getHostsList())
+                .knownFaults();
+        // These pass with every creation and election.
+        faults.values().removeIf(it -> it == ReplicaFault.NOT_RUNNING || it == ReplicaFault.CUT_OFF);
+        return faults;
+    }
+
+    /** The hosts that run, but have not answered here. */
+    List<Long> unaskedHosts() {
+        return heardHosts.stream()
+                .filter(node -> processes.stream().noneMatch(it -> it.node() == node))
+                .toList();
     }
 
     /**

@@ -7,14 +7,21 @@ import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsRequest;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
 import io.grpc.MethodDescriptor;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,30 +115,69 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Print all groups and their hosts.")
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Print all groups, their hosts, and the replicas that do not work.")
     int list(@Mixin ClientOptions options) {
         return options.perform(client -> {
             List<ListGroupsResponse.Group> groups = allGroups(client);
+            ClusterSurvey survey = survey(client, options);
             if (options.json()) {
                 ObjectNode json = Json.object();
                 ArrayNode all = json.putArray("groups");
-                groups.forEach(it -> describe(all.addObject(), it.getGroup(), it.getHostsList())
-                        .put("moving", it.getMoving())
-                        .put("degraded", it.getLostHostsCount() > 0));
+                for (ListGroupsResponse.Group group : groups) {
+                    ArrayNode faults = describe(all.addObject(), group.getGroup(), group.getHostsList())
+                            .put("moving", group.getMoving())
+                            .put("degraded", group.getLostHostsCount() > 0)
+                            .putArray("faults");
+                    survey.faultsOf(group)
+                            .forEach((node, fault) -> faults.addObject()
+                                    .put("node", node)
+                                    .put("fault", fault.name().toLowerCase(Locale.ROOT)));
+                }
                 Json.print(options.out(), json);
             } else {
                 options.out().printf(Locale.ROOT, ROW, "group", "state", "hosts");
-                groups.forEach(it ->
-                        options.out().printf(Locale.ROOT, ROW, it.getGroup(), stateOf(it), joined(it.getHostsList())));
+                groups.forEach(it -> printRow(options.out(), it, survey.faultsOf(it)));
             }
         });
     }
 
-    private static String stateOf(ListGroupsResponse.Group group) {
+    /** The catalog has only the placements, so each host is asked about its replicas. */
+    private static ClusterSurvey survey(KvClient client, ClientOptions options) {
+        ClusterSurvey survey = new ClusterSurvey(OptionalLong.empty(), List.of());
+        for (HostPort endpoint : options.endpoints()) {
+            try {
+                LongFunction<HostStatusResponse> pageAfter = after -> StatusCommand.askHost(client, endpoint, after);
+                survey.addHostWithReplicas(pageAfter.apply(0), pageAfter);
+            } catch (KvClientException e) {
+                // The other hosts say whether it is down.
+                survey.addSilent(endpoint);
+            }
+        }
+        if (!survey.unaskedHosts().isEmpty()) {
+            options.err()
+                    .println("The replicas on hosts " + joined(survey.unaskedHosts())
+                            + " were not checked: list all hosts in --endpoints.");
+        }
+        return survey;
+    }
+
+    private static void printRow(PrintWriter out, ListGroupsResponse.Group group, Map<Long, ReplicaFault> faults) {
+        String problems = faults.entrySet().stream()
+                .map(it -> "  host " + it.getKey() + " " + it.getValue().description())
+                .collect(Collectors.joining(";"));
+        out.printf(Locale.ROOT, ROW, group.getGroup(), stateOf(group, faults), joined(group.getHostsList()) + problems);
+    }
+
+    private static String stateOf(ListGroupsResponse.Group group, Map<Long, ReplicaFault> faults) {
         if (group.getLostHostsCount() > 0) {
             return "degraded";
+        } else if (group.getMoving()) {
+            return "moving";
         }
-        return group.getMoving() ? "moving" : "placed";
+        return faults.isEmpty() ? "placed" : "impaired";
     }
 
     private static List<ListGroupsResponse.Group> allGroups(KvClient client) {

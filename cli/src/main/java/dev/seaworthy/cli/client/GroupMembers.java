@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
@@ -16,6 +17,8 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
@@ -24,6 +27,7 @@ import java.util.function.Function;
  */
 record GroupMembers(GroupOption group, ClientOptions options) {
     private static final String ROW = "%6s %s%n";
+    private static final long POLL_NANOS = 100_000_000L;
 
     int list() {
         return run(this::members);
@@ -87,17 +91,62 @@ record GroupMembers(GroupOption group, ClientOptions options) {
         if (isCatalog()) {
             throw new BadInputException("a host is replaced in two steps: use 'member remove' and 'member add'");
         }
-        return move(
-                ChangeMembersRequest.newBuilder().setRemove(requireId(nodeId)).setAdd(requireId(fresh)));
+        ChangeMembersRequest.Builder change =
+                ChangeMembersRequest.newBuilder().setRemove(requireId(nodeId)).setAdd(requireId(fresh));
+        return nodeId == fresh ? options.run(client -> replaceInPlace(client, nodeId)) : move(change);
+    }
+
+    /** A host has at most one replica of a group, so the old one must be retired before the new one is added. */
+    private int replaceInPlace(KvClient client, long nodeId) {
+        long deadline = System.nanoTime() + options.timeout().toNanos();
+        GroupMembersResponse.Role role = roleOf(client, nodeId).orElse(null);
+        if (role == GroupMembersResponse.Role.LOST) {
+            // The node has another disk by now, and so is another host.
+            print(change(
+                    client, ChangeMembersRequest.newBuilder().setRemove(nodeId).setAdd(nodeId)));
+            return ExitCode.CLEAN;
+        } else if (role != GroupMembersResponse.Role.LEAVING) {
+            change(client, ChangeMembersRequest.newBuilder().setRemove(nodeId));
+        }
+        boolean isAdded = false;
+        try {
+            while (roleOf(client, nodeId).isPresent()) {
+                if (System.nanoTime() - deadline > 0) {
+                    return ExitCode.UNKNOWN;
+                }
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+            GroupMembersResponse members =
+                    change(client, ChangeMembersRequest.newBuilder().setAdd(nodeId));
+            isAdded = true;
+            print(members);
+            return ExitCode.CLEAN;
+        } finally {
+            if (!isAdded) {
+                options.err()
+                        .println("Host " + nodeId
+                                + " leaves the group, which needs a quorum. When 'seaworthy member list"
+                                + " --group " + group.id() + "' lacks it, run 'seaworthy member add --host " + nodeId
+                                + " --group " + group.id() + "'.");
+            }
+        }
+    }
+
+    private Optional<GroupMembersResponse.Role> roleOf(KvClient client, long nodeId) {
+        return members(client).getMembersList().stream()
+                .filter(it -> it.getNode() == nodeId)
+                .map(GroupMembersResponse.Member::getRole)
+                .findAny();
     }
 
     private int move(ChangeMembersRequest.Builder change) {
-        return run(client -> {
-            ChangeGroupResponse unused = client.callMutating(
-                    GroupsGrpc.getChangeMembersMethod(),
-                    change.setGroup(group.id()).build());
-            return members(client);
-        });
+        return run(client -> change(client, change));
+    }
+
+    private GroupMembersResponse change(KvClient client, ChangeMembersRequest.Builder change) {
+        ChangeGroupResponse unused = client.callMutating(
+                GroupsGrpc.getChangeMembersMethod(), change.setGroup(group.id()).build());
+        return members(client);
     }
 
     private static long requireId(long nodeId) {

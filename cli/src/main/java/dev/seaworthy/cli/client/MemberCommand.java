@@ -192,7 +192,8 @@ public final class MemberCommand implements Runnable {
                             required = true,
                             description =
                                     "The number of the member that takes its place: a running learner, added with "
-                                            + "'member add --learner'; with --group, any other host.")
+                                            + "'member add --learner'; with --group, any host. The same host first "
+                                            + "leaves the group, and then gets a new replica.")
                     long fresh,
             @Mixin GroupOption group,
             @Mixin ClientOptions options) {

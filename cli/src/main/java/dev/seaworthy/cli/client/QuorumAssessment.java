@@ -87,6 +87,13 @@ final class QuorumAssessment {
         divergences.stream()
                 .filter(it -> it.verdict() == Divergence.Verdict.HALTED)
                 .forEach(it -> faults.replace(it.member().nodeId(), ReplicaFault.DIVERGED));
+        for (ReplicaReport report : reports) {
+            report.details().getClonedList().forEach(it -> faults.put(it.getNode(), ReplicaFault.CLONED));
+            report.details().getSplitBrainList().stream()
+                    .filter(it -> reports.stream()
+                            .noneMatch(own -> own.details().getSelf().equals(it)))
+                    .forEach(it -> faults.put(it.getNode(), ReplicaFault.SPLIT_BRAIN));
+        }
     }
 
     /** The details of the most recent log, whose configuration is taken as the group's; empty if there is none. */
@@ -150,9 +157,11 @@ final class QuorumAssessment {
         return isComplete() ? State.HEALTHY : State.UNKNOWN;
     }
 
-    /** Whether a replica that knows its leader makes no progress, or has another state. */
+    /** Whether a replica that knows its leader makes no progress, or one has or may get another state. */
     boolean isStalledOrDiverged() {
         return faults.containsValue(ReplicaFault.STALLED)
+                || faults.containsValue(ReplicaFault.SPLIT_BRAIN)
+                || faults.containsValue(ReplicaFault.CLONED)
                 || faults.containsValue(ReplicaFault.UNRESPONSIVE)
                 || divergences.stream().anyMatch(Divergence::isOfState);
     }
@@ -173,6 +182,21 @@ final class QuorumAssessment {
 
     private long voters() {
         return voterSets.stream().flatMap(List::stream).distinct().count();
+    }
+
+    private long workingVoters() {
+        return voterSets.stream()
+                .flatMap(List::stream)
+                .distinct()
+                .filter(it -> !faults.containsKey(it))
+                .count();
+    }
+
+    /** The replicas that are known not to work, by node. */
+    Map<Long, ReplicaFault> knownFaults() {
+        Map<Long, ReplicaFault> known = new TreeMap<>(faults);
+        known.values().removeIf(it -> it == ReplicaFault.UNKNOWN);
+        return known;
     }
 
     /** As {@code recover} chooses: what is left of a damaged log is sound, and may still be the most recent. */
@@ -198,7 +222,10 @@ final class QuorumAssessment {
         if (state() == State.NO_LEADER) {
             problems.add(
                     new Problem(0, "no leader is elected", "if that lasts, check the network between the peer ports"));
-        } else if (!hasLeader && margin(ReplicaFault::mayBePermanent) < 0) {
+        } else if (!hasLeader
+                && margin(ReplicaFault::mayBePermanent) < 0
+                // The logs of two histories cannot be ranked.
+                && !faults.containsValue(ReplicaFault.SPLIT_BRAIN)) {
             boolean canReturn = margin(it -> it == ReplicaFault.RECOVERING) >= 0;
             problems.add(new Problem(
                     0,
@@ -219,9 +246,14 @@ final class QuorumAssessment {
         Remedy remedy = replacesAll
                 ? new Remedy.RecoverGroup(group.getAsLong(), isDamaged)
                 : new Remedy.StopAndRecover(survivor.node(), group.isPresent(), last, isDamaged);
+        String ifEmpty = replacesAll && last.index() == 0
+                ? "; if that finds no data, run 'seaworthy snapshot restore FILE --replace' with a backup, or"
+                        + " 'seaworthy group delete " + group.getAsLong() + "'"
+                : "";
         // It continues a sentence, in the quotes that scripts know from earlier releases.
         return Character.toLowerCase(remedy.text().charAt(0))
-                + remedy.text().substring(1).replace('`', '\'');
+                + remedy.text().substring(1).replace('`', '\'')
+                + ifEmpty;
     }
 
     void print(PrintWriter out) {
@@ -239,7 +271,7 @@ final class QuorumAssessment {
         out.println(subject + " " + verdict
                 + (voterSets.isEmpty()
                         ? ": its voters are unknown."
-                        : ". Voters known to work: " + (voters() - faults.size()) + " of " + voters() + "."));
+                        : ". Voters known to work: " + workingVoters() + " of " + voters() + "."));
         problems().forEach(it -> out.println("  " + it.problem() + ": " + it.remedy()));
     }
 
@@ -252,7 +284,7 @@ final class QuorumAssessment {
         group.ifPresent(id -> json.put("group", id));
         json.put("state", state().name().toLowerCase(Locale.ROOT))
                 .put("voters", voters())
-                .put("workingVoters", voters() - faults.size())
+                .put("workingVoters", workingVoters())
                 .put("toleratedFailures", toleratedFailures());
         survivor().filter(any -> !hasLeader).ifPresent(it -> json.put("bestSurvivor", it.node()));
         ArrayNode problems = json.putArray("problems");

@@ -23,7 +23,7 @@ record ReplicaReport(long node, ReplicaDetails details, long leader, ReplicaFaul
 
     static ReplicaReport of(HostStatusResponse host, ReplicaStatusResponse replica) {
         ReplicaFault fault = switch (replica.getState()) {
-            case HALTED -> ReplicaFault.HALTED;
+            case HALTED -> ReplicaFault.ofHalt(replica.getHalt());
             case NOT_HOSTED -> host.hasCatalog() ? ReplicaFault.NOT_RUNNING : ReplicaFault.UNKNOWN;
             case ACTIVE, QUIET, UNRECOGNIZED ->
                 fault(replica.hasReplica(), replica.getReplica(), host.getDiskTrouble());

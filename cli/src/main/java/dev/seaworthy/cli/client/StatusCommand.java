@@ -113,7 +113,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         String trouble = table.problemSummary();
         if (trouble.isEmpty() && !isSound) {
-            trouble = "a replica makes no progress, or has another state than others";
+            trouble = "a replica makes no progress, runs twice, or has another state than others";
         }
         if (!trouble.isEmpty()) {
             err.println("seaworthy status: " + trouble + " (exit code " + ExitCode.FOUND + ")");
@@ -165,26 +165,13 @@ public final class StatusCommand implements Callable<Integer> {
             if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
-            describeHost(client, endpoint, row, survey);
+            HostStatusResponse host = askHost(client, endpoint, 0);
+            HostStatusRows.describe(host, row);
+            survey.addHostWithReplicas(host, after -> askHost(client, endpoint, after));
         }
     }
 
-    private static void describeHost(KvClient client, HostPort endpoint, ObjectNode row, ClusterSurvey survey) {
-        HostStatusResponse page = askHost(client, endpoint, 0);
-        HostStatusRows.describe(page, row);
-        survey.addHost(page);
-        while (page.getReplicasCount() > 0) {
-            for (ReplicaStatusResponse replica : page.getReplicasList()) {
-                survey.addReplica(page, replica);
-            }
-            page = askHost(
-                    client,
-                    endpoint,
-                    page.getReplicas(page.getReplicasCount() - 1).getGroup());
-        }
-    }
-
-    private static HostStatusResponse askHost(KvClient client, HostPort endpoint, long afterGroup) {
+    static HostStatusResponse askHost(KvClient client, HostPort endpoint, long afterGroup) {
         return client.askAt(
                 endpoint,
                 GroupsGrpc.getHostStatusMethod(),

@@ -100,7 +100,7 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                             : " ends with entry " + found.log().last().index() + " of term "
                                     + found.log().last().term()
                                     + (found.hardState().recovering() ? ", recovering" : "")
-                                    + (found.hardState().diverged() ? ", diverged" : ""))
+                                    + StorageReport.haltOf(found.hardState()))
                     + ": " + StorageReport.headline(found.verdict()));
         });
     }

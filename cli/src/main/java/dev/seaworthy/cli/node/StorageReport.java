@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.storage.Inspection;
@@ -29,7 +30,7 @@ final class StorageReport {
             out.println("  term " + state.term() + ", vote "
                     + (state.votedFor() == null ? "not given" : "for " + name(state.votedFor())) + ", incarnation "
                     + state.incarnation() + (state.recovering() ? ", recovering" : "")
-                    + (state.diverged() ? ", diverged" : ""));
+                    + haltOf(state));
         }
         if (found.log() != null) {
             print(out, found.log());
@@ -83,6 +84,7 @@ final class StorageReport {
             state.put("incarnation", found.hardState().incarnation());
             state.put("recovering", found.hardState().recovering());
             state.put("diverged", found.hardState().diverged());
+            state.put("splitBrain", found.hardState().halt() == HaltCode.SPLIT_BRAIN);
         }
         if (found.log() == null) {
             json.putNull("log");
@@ -202,5 +204,10 @@ final class StorageReport {
             return ": " + range + damaged.why();
         }
         return verdict instanceof Verdict.Amnesia amnesia ? ": " + amnesia.why() : "";
+    }
+
+    /** Continues a list with the halt that a start would repeat; empty if there is none. */
+    static String haltOf(HardState state) {
+        return state.halt() == null ? "" : state.diverged() ? ", diverged" : ", halted by a split brain";
     }
 }

@@ -10,13 +10,27 @@ import java.util.List;
  *     timeouts. Readiness, status, metrics and open streams all use this measure
  * @param unresponsive if it leads, the members that have not answered it for that long
  * @param divergences the members that differ from others, as far as a leader has reported them; may include this one
+ * @param splitBrain the members that have notified it that they halt with a split brain, and have been silent since
+ * @param cloned the members of which two processes have competed for a connection to it within the last minute
  */
-public record ReplicaCondition(boolean stalled, List<Member> unresponsive, List<Divergence> divergences) {
+public record ReplicaCondition(
+        boolean stalled,
+        List<Member> unresponsive,
+        List<Divergence> divergences,
+        List<Member> splitBrain,
+        List<Member> cloned) {
     /** No fault is known. */
     public static final ReplicaCondition NORMAL = new ReplicaCondition(false, List.of(), List.of());
 
     public ReplicaCondition {
         unresponsive = List.copyOf(unresponsive);
         divergences = List.copyOf(divergences);
+        splitBrain = List.copyOf(splitBrain);
+        cloned = List.copyOf(cloned);
+    }
+
+    /** Creates a condition without a split brain or a clone. */
+    public ReplicaCondition(boolean stalled, List<Member> unresponsive, List<Divergence> divergences) {
+        this(stalled, unresponsive, divergences, List.of(), List.of());
     }
 }

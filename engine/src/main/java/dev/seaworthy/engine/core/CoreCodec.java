@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.core;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -13,6 +15,9 @@ final class CoreCodec {
     /** So is the number of full followers. */
     private static final int FULL_FOLLOWERS_SHIFT = 6;
 
+    /** The values of {@link HardState#halt}, by their code. */
+    private static final List<HaltCode> HALTS = Arrays.asList(null, HaltCode.DIVERGED, HaltCode.SPLIT_BRAIN);
+
     private CoreCodec() {}
 
     static byte[] encode(CoreState state) {
@@ -22,7 +27,7 @@ final class CoreCodec {
         StateWriter out = new StateWriter();
         out.writeLong(VERSION).writeLong(state.hardState.term()).writeMember(state.hardState.votedFor());
         out.writeLong(state.hardState.incarnation()).writeBoolean(state.hardState.recovering());
-        out.writeBoolean(state.hardState.diverged());
+        out.writeLong(HALTS.indexOf(state.hardState.halt()));
         state.log.encode(out);
         state.configurations.encode(out);
         state.role.encode(out);
@@ -56,7 +61,7 @@ final class CoreCodec {
             throw new IllegalArgumentException("core state of version " + version + ", this code knows " + VERSION);
         }
         HardState hardState =
-                new HardState(in.readLong(), in.readMember(), in.readLong(), in.readBoolean(), in.readBoolean());
+                new HardState(in.readLong(), in.readMember(), in.readLong(), in.readBoolean(), haltOf(in.readLong()));
         RaftLog log = RaftLog.decode(in);
         CoreState state = new CoreState(options, log, ConfigurationHistory.decode(in));
         state.hardState = hardState;
@@ -114,5 +119,12 @@ final class CoreCodec {
         state.incoming = in.readBoolean()
                 ? new IncomingSnapshot(SnapshotMeta.decode(in), in.readLong(), in.readBoolean())
                 : null;
+    }
+
+    private static HaltCode haltOf(long code) {
+        if (code < 0 || code >= HALTS.size()) {
+            throw new IllegalArgumentException("no halt has the code " + code);
+        }
+        return HALTS.get((int) code);
     }
 }

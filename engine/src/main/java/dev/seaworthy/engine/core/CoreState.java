@@ -219,11 +219,18 @@ final class CoreState {
 
     void halt(HaltCode code, String evidence) {
         if (!halted) {
-            halted = true;
             // The effects of this event are based on a state that cannot be trusted.
             effects.retract();
-            effects.add(new Effect.Halt(code, evidence));
+            haltAfterEffects(code, evidence);
         }
+    }
+
+    void haltAfterEffects(HaltCode code, String evidence) {
+        halted = true;
+        if (code.survivesRestart() && hardState.halt() != code) {
+            new Transitions(this).recordHalt(code);
+        }
+        effects.add(new Effect.Halt(code, evidence));
     }
 
     private long nextRandom() {

@@ -18,5 +18,17 @@ public enum HaltCode {
     /** A host of many groups has learned that it was removed from the cluster, and still has replicas. */
     REMOVED,
     /** The state machine differs from those of a majority of the voters. The replica keeps its data. */
-    DIVERGED
+    DIVERGED;
+
+    /**
+     * Whether the replica records this halt in its {@link HardState}, and halts again at every start. That is so if
+     * other replicas have proved its data wrong, because a new process would have the data without the proof. The other
+     * causes either end with the process, or are found again by the next one.
+     */
+    public boolean survivesRestart() {
+        return switch (this) {
+            case SPLIT_BRAIN, DIVERGED -> true;
+            case STORAGE_FAILED, CONTRACT_BROKEN, INVARIANT_BROKEN, STATE_MACHINE_FAILED, REMOVED -> false;
+        };
+    }
 }

@@ -8,18 +8,23 @@ package dev.seaworthy.engine.core;
  * @param votedFor the member that got its vote in that term; null if none did
  * @param incarnation how often its disk was found to have lost acknowledged entries; 0 at first
  * @param recovering whether the replica has yet to receive again what its disk lost
- * @param diverged whether the replica has halted because it differs from the majority, and so must not start again
+ * @param halt why the replica has halted, if that {@linkplain HaltCode#survivesRestart survives a restart}; else null
  */
-public record HardState(long term, Member votedFor, long incarnation, boolean recovering, boolean diverged) {
+public record HardState(long term, Member votedFor, long incarnation, boolean recovering, HaltCode halt) {
     /** No node has this id. */
     public static final long NOBODY = 0;
 
     /** The hard state of a replica that has never run. */
     public static final HardState INITIAL = new HardState(0, null, 0, false);
 
-    /** The hard state of a replica that has not diverged. */
+    /** The hard state of a replica that may start. */
     public HardState(long term, Member votedFor, long incarnation, boolean recovering) {
-        this(term, votedFor, incarnation, recovering, false);
+        this(term, votedFor, incarnation, recovering, null);
+    }
+
+    /** The hard state of a replica that may start unless it has diverged. */
+    public HardState(long term, Member votedFor, long incarnation, boolean recovering, boolean diverged) {
+        this(term, votedFor, incarnation, recovering, diverged ? HaltCode.DIVERGED : null);
     }
 
     public HardState {
@@ -27,29 +32,37 @@ public record HardState(long term, Member votedFor, long incarnation, boolean re
             throw new IllegalArgumentException(
                     "negative term or incarnation: term " + term + ", incarnation " + incarnation);
         }
+        if (halt != null && !halt.survivesRestart()) {
+            throw new IllegalArgumentException(halt + " does not survive a restart");
+        }
+    }
+
+    /** Whether the replica has halted because it differs from the majority, and so must not start again. */
+    public boolean diverged() {
+        return halt == HaltCode.DIVERGED;
     }
 
     /** The hard state in a later term, in which the replica has not voted yet. */
     HardState inTerm(long laterTerm) {
         assert laterTerm > term : "term " + laterTerm + " is not above " + term;
-        return new HardState(laterTerm, null, incarnation, recovering, diverged);
+        return new HardState(laterTerm, null, incarnation, recovering, halt);
     }
 
     HardState votingFor(Member candidate) {
-        return new HardState(term, candidate, incarnation, recovering, diverged);
+        return new HardState(term, candidate, incarnation, recovering, halt);
     }
 
     HardState recovered() {
-        return new HardState(term, votedFor, incarnation, false, diverged);
+        return new HardState(term, votedFor, incarnation, false, halt);
     }
 
     /** The replica may have forgotten a vote in this term, so it spends that vote on itself. */
     HardState afterRollback(Member self, long lostIncarnation) {
-        return new HardState(term, votedFor == null ? self : votedFor, lostIncarnation + 1, true, diverged);
+        return new HardState(term, votedFor == null ? self : votedFor, lostIncarnation + 1, true, halt);
     }
 
-    HardState withDiverged(boolean value) {
-        return new HardState(term, votedFor, incarnation, recovering, value);
+    HardState withHalt(HaltCode code) {
+        return new HardState(term, votedFor, incarnation, recovering, code);
     }
 
     /**
@@ -57,6 +70,6 @@ public record HardState(long term, Member votedFor, long incarnation, boolean re
      * recovering incarnation. The store makes it durable before it starts the replica.
      */
     public HardState afterLoss() {
-        return new HardState(term, votedFor, incarnation + 1, true, diverged);
+        return new HardState(term, votedFor, incarnation + 1, true, halt);
     }
 }

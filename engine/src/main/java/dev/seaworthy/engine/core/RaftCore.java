@@ -176,7 +176,7 @@ public final class RaftCore {
     /** Saves whether the state machine has {@linkplain HardState#diverged diverged}. */
     public void onDivergence(long nowNanos, boolean diverged) {
         if (!refusesEvents(nowNanos)) {
-            transitions.recordDivergence(diverged);
+            transitions.recordHalt(diverged ? HaltCode.DIVERGED : null);
         }
     }
 

@@ -9,8 +9,8 @@ package dev.seaworthy.engine.core;
 final class SplitBrainDetector {
     private static final String CAUSES = ". The usual causes are members that were formatted with different initial"
             + " members, and a data directory that was made anew or brought back from a copy under its old disk id."
-            + " Decide whose data is right, and replace the other members: with empty directories, new disk ids and"
-            + " Configuration.NONE";
+            + " A restart does not help: save the data of both sides, and keep one; see"
+            + " docs/operators/divergence.md#a-split-brain";
 
     private SplitBrainDetector() {}
 
@@ -74,10 +74,9 @@ final class SplitBrainDetector {
 
     private static void halt(CoreState state, Message message, Reason reason, String evidence) {
         // Nothing else that this message has caused may be carried out.
-        state.halted = true;
         state.effects.retract();
         state.ignore(message, reason);
-        state.effects.add(new Effect.Halt(HaltCode.SPLIT_BRAIN, evidence + CAUSES));
+        state.haltAfterEffects(HaltCode.SPLIT_BRAIN, evidence + CAUSES);
     }
 
     private static String describe(Member member) {

@@ -152,8 +152,9 @@ final class Transitions {
         saveHardState(state.hardState.afterRollback(state.self(), lostIncarnation));
     }
 
-    void recordDivergence(boolean diverged) {
-        saveHardState(state.hardState.withDiverged(diverged));
+    /** @param code null to let the replica start again */
+    void recordHalt(HaltCode code) {
+        saveHardState(state.hardState.withHalt(code));
     }
 
     /** Ends recovery: the replica again holds everything that its disk had lost. */

@@ -86,16 +86,8 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
     public void start(ExtensionHost started) {
         host = started;
         reportedNanos = host.now() - options.intervalNanos();
-        if (!host.core().hardState().diverged()) {
-            return;
-        }
-        if (options.policy() == DivergencePolicy.REPORT) {
+        if (host.core().hardState().diverged() && options.policy() == DivergencePolicy.REPORT) {
             host.saveDiverged(false);
-        } else {
-            host.halt(
-                    HaltCode.DIVERGED,
-                    "this replica has halted before, because it differed from the majority: replace it;"
-                            + " see docs/operators/divergence.md" + AFTER_HALT);
         }
     }
 

@@ -81,8 +81,11 @@ final class Group implements Transport {
     private long leaderId;
     private long leaderTerm;
     private boolean caches;
-    private boolean halted;
-    private boolean hasDiverged;
+    /** Null unless it has halted. */
+    private HaltCode haltCode;
+    /** The incarnation in which it must recover from a rollback of the disk, once it runs; 0 if there is none. */
+    private long recoveryIncarnation;
+
     private boolean stopped;
     private String detail = "";
     private List<Divergence> divergences = List.of();
@@ -101,13 +104,13 @@ final class Group implements Transport {
         return replica != null;
     }
 
-    /** Whether it has halted because it differs from the majority. */
-    boolean hasDiverged() {
-        return hasDiverged;
+    /** Null unless it has halted. */
+    HaltCode haltCode() {
+        return haltCode;
     }
 
     boolean isHalted() {
-        return halted;
+        return haltCode != null;
     }
 
     boolean leads() {
@@ -120,7 +123,7 @@ final class Group implements Transport {
     }
 
     boolean isStarting() {
-        return startup != null && !startup.isDone(host.now) && !halted;
+        return startup != null && !startup.isDone(host.now) && !isHalted();
     }
 
     boolean isQuiet() {
@@ -145,7 +148,7 @@ final class Group implements Transport {
         List<Member> unresponsive = core().configuration().members().stream()
                 .filter(it -> !it.equals(id.member()) && !host.peers.isUp(it))
                 .toList();
-        return new ReplicaCondition(own.stalled(), unresponsive, own.divergences());
+        return new ReplicaCondition(own.stalled(), unresponsive, own.divergences(), own.splitBrain(), own.cloned());
     }
 
     boolean hasDamagedDatabase() {
@@ -258,6 +261,14 @@ final class Group implements Transport {
                 && !ExtensionMessage.DIGEST_REPORT.isTypeOf(frame);
     }
 
+    /** See {@link ReplicaControl#recoverIn}. A replica that has halted does so at the next start of its host. */
+    void recoverIn(long incarnation) {
+        recoveryIncarnation = incarnation;
+        if (replica != null && incarnation > 0) {
+            control().recoverIn(incarnation);
+        }
+    }
+
     void onResigned(PeerProcess process, long term) {
         runIf(replica != null && liveness.onResigned(process, term));
     }
@@ -321,8 +332,19 @@ final class Group implements Transport {
         turns.onTurn();
         reportDisk();
         liveness.beforeRun();
+        long incarnation = core().hardState().incarnation();
         replica.run(host.now, budget);
         divergences = control.divergences();
+        if (core().hardState().incarnation() > incarnation) {
+            // Only a rollback raises the incarnation of a running replica.
+            host.rollback.onProof(core().hardState().incarnation());
+        }
+        if (control.isRecordingHalt()) {
+            // A halt of the catalog stops the host, which would drop that write.
+            liveness.afterRun();
+            noteLeader(0, leaderTerm);
+            return Long.MAX_VALUE;
+        }
         if (core().isHalted()) {
             halt(control.haltCause().code(), control.haltCause().evidence());
             return Long.MAX_VALUE;
@@ -377,6 +399,7 @@ final class Group implements Transport {
         replica = opened;
         host.ports.observer().onOpened(id, replica, options);
         control.start(host.now);
+        recoverIn(recoveryIncarnation);
     }
 
     private ReplicaOptions options() {
@@ -422,8 +445,7 @@ final class Group implements Transport {
     }
 
     private void halt(HaltCode code, String evidence) {
-        halted = true;
-        hasDiverged = code == HaltCode.DIVERGED;
+        haltCode = code;
         host.halts++;
         detail = evidence;
         end(code, evidence);

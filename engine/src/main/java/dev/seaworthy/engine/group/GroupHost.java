@@ -5,6 +5,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
@@ -189,6 +190,7 @@ public final class GroupHost {
             host.ports.observer().onDiskChanged(reportedDisk);
         }
         host.fences.tick(catalog, client);
+        host.rollback.tick(catalogGroup, catalog);
         host.creations.tick();
         mover.tick();
         balancer.tick();
@@ -275,7 +277,10 @@ public final class GroupHost {
 
     /** The kind of the {@link #failure}, if there is one. */
     public HaltCode failureCode() {
-        return removal.evidence() != null ? HaltCode.REMOVED : HaltCode.STORAGE_FAILED;
+        if (removal.evidence() != null) {
+            return HaltCode.REMOVED;
+        }
+        return catalogGroup.haltCode() == HaltCode.SPLIT_BRAIN ? HaltCode.SPLIT_BRAIN : HaltCode.STORAGE_FAILED;
     }
 
     /** Stops all replicas, and ends all requests. The host must not be run afterwards. */
@@ -324,7 +329,8 @@ public final class GroupHost {
                         .map(Group::groupId)
                         .toList(),
                 host.disk(),
-                host.ports.storage().usableBytes());
+                host.ports.storage().usableBytes(),
+                catalogGroup.isRunning() ? catalogGroup.core().hardState().incarnation() : 0);
     }
 
     private int count(Predicate<Group> wanted) {
@@ -361,7 +367,15 @@ public final class GroupHost {
         }
         GroupStatus.State state;
         if (group != null && group.isHalted()) {
-            state = GroupStatus.State.HALTED;
+            return new GroupStatus(
+                    groupId,
+                    GroupStatus.State.HALTED,
+                    placement,
+                    null,
+                    0,
+                    group.detail(),
+                    ReplicaCondition.NORMAL,
+                    group.haltCode());
         } else if (reconciler.isDurablyDeleted(groupId)) {
             state = GroupStatus.State.DELETED;
         } else {

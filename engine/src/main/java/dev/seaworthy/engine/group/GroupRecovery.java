@@ -6,6 +6,7 @@ import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -74,7 +75,7 @@ public final class GroupRecovery {
         Group group = host.groups.get(groupId);
         if (group == null) {
             return reconciler.restoringReplica(groupId) == null ? Source.REPLICA : Source.UPLOAD;
-        } else if (group.hasDiverged()) {
+        } else if (group.haltCode() == HaltCode.DIVERGED) {
             return Source.NONE;
         }
         boolean isDamaged = group.isHalted()

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.condition.ReplicaCondition;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Status;
 
 /**
@@ -12,6 +13,7 @@ import dev.seaworthy.engine.core.Status;
  * @param appliedIndex the last entry that this replica has applied
  * @param detail why it has halted, or what damage its data had when the host started; otherwise empty
  * @param condition the faults that the replica knows of; none unless it runs
+ * @param halt why the replica has halted; null unless the state is {@code HALTED}
  */
 public record GroupStatus(
         long groupId,
@@ -20,7 +22,20 @@ public record GroupStatus(
         Status replica,
         long appliedIndex,
         String detail,
-        ReplicaCondition condition) {
+        ReplicaCondition condition,
+        HaltCode halt) {
+    /** Creates a status without the cause of a halt. */
+    public GroupStatus(
+            long groupId,
+            State state,
+            GroupPlacement placement,
+            Status replica,
+            long appliedIndex,
+            String detail,
+            ReplicaCondition condition) {
+        this(groupId, state, placement, replica, appliedIndex, detail, condition, null);
+    }
+
     /** Creates a status with the normal condition. */
     public GroupStatus(
             long groupId, State state, GroupPlacement placement, Status replica, long appliedIndex, String detail) {

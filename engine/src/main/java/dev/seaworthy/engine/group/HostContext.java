@@ -15,6 +15,7 @@ final class HostContext {
     final GroupScheduler groups;
     final Peers peers;
     final RecoveryFences fences;
+    final DiskRollback rollback;
     final SnapshotThrottle throttle;
     final CreationThrottle creations = new CreationThrottle(this);
     final FairShare requestMemory;
@@ -44,6 +45,7 @@ final class HostContext {
         groups = new GroupScheduler(options.limits(), this::probe);
         peers = new Peers(this, seed);
         fences = new RecoveryFences(this);
+        rollback = new DiskRollback(this);
         throttle = new SnapshotThrottle(options);
         requestMemory = new FairShare(options.memoryPartBytes());
     }

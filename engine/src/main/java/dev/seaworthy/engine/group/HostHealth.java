@@ -16,6 +16,7 @@ import java.util.SortedMap;
  * @param damaged the groups whose last checkpoint on this host has failed its verification
  * @param disk {@code OK}, {@code STALLED} or {@code FULL}
  * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
+ * @param incarnation that of the catalog's replica, which grows whenever the whole disk has lost acknowledged data
  */
 public record HostHealth(
         HostStatus status,
@@ -25,4 +26,5 @@ public record HostHealth(
         SortedMap<Long, List<Divergence>> divergences,
         List<Long> damaged,
         DiskCondition disk,
-        long usableBytes) {}
+        long usableBytes,
+        long incarnation) {}

@@ -28,6 +28,9 @@ public interface HostObserver {
     /** A replica has halted or could not be opened. The other groups continue. */
     default void onHalted(ReplicaId id, HaltCode code, String evidence) {}
 
+    /** The disk has gone back in time, and all replicas begin a recovery. */
+    default void onRolledBack() {}
+
     /** A replica has been durably removed. */
     default void onRemoved(ReplicaId id) {}
 

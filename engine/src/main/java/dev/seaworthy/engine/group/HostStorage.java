@@ -11,6 +11,7 @@ import dev.seaworthy.engine.host.SnapshotStore;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The logs and snapshots of all replicas of a host. All methods and callbacks run on the host's thread, and none
@@ -93,6 +94,23 @@ public interface HostStorage {
 
     /** Durably raises the {@link #catalogVersion} of later starts, in order with creations and removals. */
     void recordVersion(long catalogVersion, Runnable then);
+
+    /**
+     * Durably records that the disk was rolled back, no later than the writes that replicas have submitted. From then
+     * on, each replica that is found in a lower incarnation is recovering, and so is each new one until
+     * {@link #boundLoss}.
+     *
+     * @param then gets the incarnation for the recoveries, which is above the given one
+     */
+    void recordRollback(long incarnation, LongConsumer then);
+
+    /**
+     * Records that the last rollback, if it has this incarnation, has lost no replica with an id above this version.
+     */
+    void boundLoss(long incarnation, long catalogVersion);
+
+    /** The incarnation of a rollback that awaited {@link #boundLoss} at this start; 0 if there was none. */
+    long unboundedLoss();
 
     /** Returns the storage of a usable replica, which reports its results through {@code inbox}. */
     ReplicaStores attach(ReplicaId id, Consumer<Consumer<Replica>> inbox);

@@ -187,6 +187,11 @@ final class Peers {
         }
     }
 
+    /** Makes the quiet leaders on all other hosts send heartbeats again, as they do after a suspicion. */
+    void wakeLeaders() {
+        peers.values().forEach(peer -> peer.suspicions++);
+    }
+
     private void markDown(PeerProcess peer) {
         peer.up = false;
         host.ports.observer().onPeerChanged(peer.nodeId(), false);

@@ -7,7 +7,10 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
+import java.io.DataInputStream;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Keeps the {@link ReplicaCondition}, and reports its changes. Progress is measured by its effect, so it covers every
@@ -17,7 +20,12 @@ final class ConditionTracker implements ReplicaExtension {
     /** A stall lasts at least so many of the longest election timeouts, so that an election is none. */
     private static final int STALL_TIMEOUTS = 3;
 
+    /** For how long a clone is reported after it was last seen. */
+    private static final long CLONE_NANOS = 60_000_000_000L;
+
     private final ReplicaObserver observer;
+    private final TreeSet<Member> splitBrain = new TreeSet<>();
+    private final TreeMap<Member, Long> cloneSeenNanos = new TreeMap<>();
     private ExtensionHost host;
     private long leaderTerm;
     private long leaderCommit;
@@ -40,12 +48,26 @@ final class ConditionTracker implements ReplicaExtension {
 
     /** To be called after the core has handled a message. The core's commitIndex stops at the end of its own log. */
     void onReceived(Message message) {
+        splitBrain.remove(message.from());
         if (message instanceof Message.AppendEntries append
                 && append.term() == host.core().term()) {
             // A forced recovery can undo what an earlier leader has committed.
             leaderCommit = Math.max(append.term() > leaderTerm ? 0 : leaderCommit, append.leaderCommit());
             leaderTerm = append.term();
         }
+    }
+
+    @Override
+    public void onMessage(Member from, ExtensionMessage type, DataInputStream body) {
+        if (type == ExtensionMessage.SPLIT_BRAIN_NOTICE) {
+            splitBrain.add(from);
+            splitBrain.retainAll(host.core().configuration().members());
+        }
+    }
+
+    void onClone(Member member) {
+        cloneSeenNanos.put(member, host.now());
+        cloneSeenNanos.keySet().retainAll(host.core().configuration().members());
     }
 
     @Override
@@ -99,6 +121,11 @@ final class ConditionTracker implements ReplicaExtension {
                 .filter(peer -> peer.contactNanos() < host.now() - timeoutNanos())
                 .map(PeerStatus::member)
                 .toList();
-        return new ReplicaCondition(stalled, unresponsive, divergences);
+        List<Member> cloned = cloneSeenNanos.keySet().stream()
+                .filter(it -> host.now() - cloneSeenNanos.get(it) < CLONE_NANOS)
+                .toList();
+        List<Member> halted =
+                splitBrain.stream().filter(status.configuration()::contains).toList();
+        return new ReplicaCondition(stalled, unresponsive, divergences, halted, cloned);
     }
 }

@@ -42,6 +42,8 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
 
     private long leaderSinceNanos;
     private Effect.Halt haltCause;
+    /** The pending write that records the halt; 0 if there is none. */
+    private long haltIoSeq;
 
     EffectRunner(Ports ports, RaftCore core, Parts parts) {
         this.ports = ports;
@@ -99,6 +101,11 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     @Override
     public void saveHardState(Effect.SaveHardState effect) {
         batch.hardState(effect.state(), effect.ioSeq());
+        if (core.isHalted() && effect.state().halt() != null) {
+            // A halted replica submits nothing at the end of its run.
+            haltIoSeq = effect.ioSeq();
+            ports.store().submit(batch.build());
+        }
     }
 
     @Override
@@ -240,6 +247,15 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     public void halt(Effect.Halt effect) {
         // The replica ends all requests at the end of its run.
         haltCause = effect;
+    }
+
+    /** Every write up to this one is durable, or never will be. */
+    void onWritesEnded(long ioSeq) {
+        haltIoSeq = ioSeq >= haltIoSeq ? 0 : haltIoSeq;
+    }
+
+    boolean isRecordingHalt() {
+        return haltIoSeq != 0;
     }
 
     /** Null until the core has halted. */

@@ -62,6 +62,8 @@ public enum ExtensionMessage {
     STALL_PROBE,
     /** The answer of a member whose state machine is stalled, too. */
     STALL_PROBE_REPLY,
+    /** The sender has halted, because the members do not share one history. */
+    SPLIT_BRAIN_NOTICE,
     /** Stands for every message of a newer release. It is never sent, and stays last. */
     UNKNOWN;
 
@@ -69,7 +71,7 @@ public enum ExtensionMessage {
 
     /** Whether it is dropped unless its sender and its receiver are in the same term. */
     boolean needsSameTerm() {
-        return this != ELECTION_PROBE && this != ELECTION_PROBE_REPLY;
+        return this != ELECTION_PROBE && this != ELECTION_PROBE_REPLY && this != SPLIT_BRAIN_NOTICE;
     }
 
     /** Writes the bytes with which the message begins. */

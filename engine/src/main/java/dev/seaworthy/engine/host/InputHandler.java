@@ -2,6 +2,7 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Admission;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
@@ -38,6 +39,11 @@ final class InputHandler implements Input.Handler {
     /** Number of frames refused as malformed. */
     long refusedFrames() {
         return refusedFrames;
+    }
+
+    /** See {@link ReplicaControl#isRecordingHalt}. */
+    boolean isRecordingHalt() {
+        return effects.isRecordingHalt();
     }
 
     @Override
@@ -150,6 +156,7 @@ final class InputHandler implements Input.Handler {
 
     @Override
     public void onPersisted(Input.Persisted input) {
+        effects.onWritesEnded(input.ioSeq());
         core.onPersisted(replica.nowNanos(), input.ioSeq());
         if (!core.isHalted()) {
             parts.outbox().persisted(input.ioSeq());
@@ -159,6 +166,9 @@ final class InputHandler implements Input.Handler {
 
     @Override
     public void onFailed(Input.Failed input) {
+        if (input.code() == HaltCode.STORAGE_FAILED) {
+            effects.onWritesEnded(Long.MAX_VALUE);
+        }
         core.onFailure(replica.nowNanos(), input.code(), input.evidence());
     }
 

@@ -88,6 +88,7 @@ public final class Replica {
                                 slowLeaders,
                                 fitness,
                                 new ElectionProbes(),
+                                new DurableHalts(),
                                 rollbacks,
                                 conditions,
                                 features))

@@ -114,4 +114,23 @@ public final class ReplicaControl {
     public Effect.Halt haltCause() {
         return replica.haltCause();
     }
+
+    /** Whether the replica has halted, and the write that makes its next start halt too is still pending. */
+    public boolean isRecordingHalt() {
+        return replica.inputs().isRecordingHalt();
+    }
+
+    /** Begins a recovery in this incarnation in the next run, unless the replica has reached that incarnation. */
+    public void recoverIn(long incarnation) {
+        execute(() -> {
+            if (core.hardState().incarnation() < incarnation) {
+                replica.rollbacks().recoverAfter(incarnation - 1);
+            }
+        });
+    }
+
+    /** Reports that two processes run as this other member. */
+    public void onClone(Member member) {
+        execute(() -> replica.conditions().onClone(member));
+    }
 }

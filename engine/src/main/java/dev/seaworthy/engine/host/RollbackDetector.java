@@ -125,10 +125,14 @@ final class RollbackDetector implements ReplicaExtension {
             observer.onRollback("it has acknowledged entry " + index + " to node " + from.nodeId() + " in incarnation "
                     + incarnation + ", but its log ends at entry "
                     + core.lastEntry().index() + " in incarnation " + own);
-            // The votes and replies that wait for the disk were decided without the lost data.
-            host.replica().parts().outbox().clear();
-            core.onRollback(host.now(), incarnation);
+            recoverAfter(incarnation);
         }
+    }
+
+    void recoverAfter(long lostIncarnation) {
+        // The votes and replies that wait for the disk were decided without the lost data.
+        host.replica().parts().outbox().clear();
+        host.core().onRollback(host.now(), lostIncarnation);
     }
 
     private boolean lacks(long index, long term) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 
 /**
@@ -35,4 +36,7 @@ public interface Founding {
      * two clusters decide at the same time. Called on the transport's thread; must not block.
      */
     default void contradicted(String evidence) {}
+
+    /** Two processes run as this other member. Called on the transport's thread; must not block. */
+    default void onClone(Member member) {}
 }

@@ -66,6 +66,7 @@ final class InboundConnections {
      */
     private void onReplaced(InboundConnection before, InboundConnection now) {
         if (now.takeOver(before) >= RIVALRY_TIMES) {
+            transportContext.founding().onClone(now.peer());
             transportContext
                     .complaints()
                     .say(

@@ -228,7 +228,8 @@ public final class HostProcess implements HostObserver {
         host.stop();
         machine.disk.onClosing();
         machine.terminate();
-        if (catalogHalted && machine.lifeCycle.isDamaged(catalog.id)) {
+        boolean hasHaltedAgain = host.failureCode() == HaltCode.SPLIT_BRAIN && failure.contains("has halted before");
+        if (catalogHalted && (machine.lifeCycle.isDamaged(catalog.id) || hasHaltedAgain)) {
             machine.replaceDisk();
         }
         if (!machine.isFenced) {
@@ -305,6 +306,8 @@ public final class HostProcess implements HostObserver {
             world.disturbances().occur(machine.id);
         } else if (code == HaltCode.DIVERGED) {
             replica.service().divergences().onHalted(machine.id, replica.core().hardState());
+        } else if (code == HaltCode.SPLIT_BRAIN && machine.evidence.onSplitBrain(id)) {
+            world.disturbances().occur(machine.id);
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }

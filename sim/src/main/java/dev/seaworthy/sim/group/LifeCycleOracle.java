@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -33,6 +34,7 @@ public final class LifeCycleOracle {
 
     private final HostCluster cluster;
     private final SharedDisk disk;
+    private final BooleanSupplier hadRollbackProof;
     private final Sentence.Name host;
     private final Set<ReplicaId> created = new LinkedHashSet<>();
     private final Set<ReplicaId> opened = new LinkedHashSet<>();
@@ -51,9 +53,10 @@ public final class LifeCycleOracle {
 
     private Runnable trigger = () -> {};
 
-    LifeCycleOracle(HostCluster cluster, SharedDisk disk) {
+    LifeCycleOracle(HostCluster cluster, SharedDisk disk, BooleanSupplier hadRollbackProof) {
         this.cluster = cluster;
         this.disk = disk;
+        this.hadRollbackProof = hadRollbackProof;
         host = Sentence.node(disk.member.nodeId());
         present = disk.registered();
     }
@@ -182,7 +185,10 @@ public final class LifeCycleOracle {
             report(id, LIFE_CYCLE, "DELETED_GROUP_RUNS", "runs", "after it has reported the group as deleted");
         }
         // After a loss, the host cannot know whether a new replica is one that it had before.
-        boolean mayBeLost = opened.add(id) && sharedDamage;
+        boolean mayBeLost = opened.add(id) && sharedDamage
+                || hadRollbackProof.getAsBoolean()
+                        && found != null
+                        && found.hardState().recovering();
         Intact before = damaged.get(id);
         if (!isDamaged(id) && !mayBeLost && !stored.evidence().isEmpty()) {
             report(

@@ -217,6 +217,9 @@ public final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipLi
         if (effect instanceof Effect.SaveHardState || effect instanceof Effect.TruncateLog) {
             awaitsDisk = true;
             group.onOwnChange();
+            if (effect instanceof Effect.SaveHardState save && process.machine.evidence.hadProof()) {
+                oracles.onSavedAfterRollback(node, save.state());
+            }
         } else if (effect instanceof Effect.CompactLog compaction) {
             onSnapshotUsed(compaction.snapshot());
         } else if (effect instanceof Effect.InstallSnapshot install) {
@@ -304,7 +307,18 @@ public final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipLi
     }
 
     @Override
+    public void onReceived(Message message) {
+        process.machine.evidence.onReceived(id, replica);
+    }
+
+    @Override
+    public void onRollback(String evidence) {
+        process.machine.evidence.onProof(id);
+    }
+
+    @Override
     public void onSent(Message message) {
+        process.machine.evidence.onRunning(id);
         if (message instanceof Message.InstallSnapshot chunk) {
             group.onOwnChange();
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
@@ -384,6 +398,7 @@ public final class ReplicaMonitor implements ProtocolMonitor.Owner, LeadershipLi
 
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
+        process.machine.evidence.onRunning(id);
         appliedIndex = entry.index();
         group.appliedIndexes[node] = Math.max(group.appliedIndexes[node], appliedIndex);
 

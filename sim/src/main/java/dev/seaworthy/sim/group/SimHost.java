@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.group.disk.SharedDisk;
+import dev.seaworthy.sim.group.disk.StoredReplica;
 import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -22,6 +23,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.group.RebuildPolicy;
 import dev.seaworthy.storage.group.SharedLog;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** One machine, through all its processes and disks. */
 public final class SimHost implements Node {
@@ -37,6 +39,7 @@ public final class SimHost implements Node {
 
     public SharedDisk disk;
     public LifeCycleOracle lifeCycle;
+    public EvidenceOracle evidence;
     public HostApplications applications;
 
     /** Null while the machine is down. */
@@ -79,7 +82,8 @@ public final class SimHost implements Node {
 
     private void format(Member member, Configuration hosts) {
         disk = new SharedDisk(hardware, member, hosts);
-        lifeCycle = new LifeCycleOracle(cluster, disk);
+        evidence = new EvidenceOracle(cluster, disk);
+        lifeCycle = new LifeCycleOracle(cluster, disk, evidence::hadProof);
         applications = new HostApplications(cluster, this);
         stopJoining();
         joining = hosts.contains(member) ? null : new JoinRequests(cluster.clients, member, this::onAdmitted);
@@ -301,6 +305,7 @@ public final class SimHost implements Node {
     @Override
     public void loseData(Fault fault) {
         crash();
+        evidence.onDataLost();
         new DataLossInjector(world).inject(fault, this, world.draws(RandomStream.DAMAGE, fault.id(), 0));
     }
 
@@ -314,7 +319,9 @@ public final class SimHost implements Node {
     @Override
     public void rollBack(Runnable restore) {
         cluster.groups.values().stream().filter(it -> it.hasOpened(id)).forEach(it -> it.oracles.onRollback(id));
+        List<StoredReplica> before = disk.registered();
         restore.run();
+        evidence.onRolledBack(before);
         lifeCycle.onDiskRestored();
     }
 

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
@@ -212,6 +213,13 @@ public final class Oracles {
         onDamaged(node);
         votes.rolledBack(node);
         recoveries.rolledBack(node);
+    }
+
+    /** A replica saves this state on a disk whose rollback was proved. It may be younger than that rollback. */
+    public void onSavedAfterRollback(int node, HardState state) {
+        if (state.incarnation() > ghost.hardState(node).incarnation()) {
+            recoveries.mayRecover(node);
+        }
     }
 
     /** Whether the machine may yet learn that its disk was rolled back, and then stop voting. */

@@ -77,6 +77,11 @@ final class RecoveryOracle {
                 Math.max(rolledBackFrom[node], ghost.hardState(node).incarnation());
     }
 
+    /** The replica may begin a recovery while it runs, although it has lost nothing itself. */
+    void mayRecover(int node) {
+        rolledBack[node] = true;
+    }
+
     boolean wasRolledBack(int node) {
         return rolledBack[node];
     }

@@ -127,7 +127,12 @@ public enum FaultKind {
      * A block of a database fails its checksum from now on, in some kinds of calls, while two other voters exist.
      * Without a database, a block of a member's snapshot does so when it is scrubbed. Only a repair ends it.
      */
-    DAMAGED_BLOCK;
+    DAMAGED_BLOCK,
+    /**
+     * The next replica of a host that receives a message also gets the proof of a split brain. The histories stay the
+     * same, so that the other oracles still hold. Strikes only where {@link #WIPE} would.
+     */
+    SPLIT_BRAIN;
 
     /** Whether it is drawn only together with the circumstances that it needs. */
     boolean isAimed() {
@@ -137,7 +142,8 @@ public enum FaultKind {
                 || this == LOW_SPACE
                 || this == ROLLBACK
                 || this == DIVERGE
-                || this == DAMAGED_BLOCK;
+                || this == DAMAGED_BLOCK
+                || this == SPLIT_BRAIN;
     }
 
     /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */

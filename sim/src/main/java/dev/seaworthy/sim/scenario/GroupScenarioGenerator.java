@@ -222,6 +222,7 @@ public final class GroupScenarioGenerator {
         Coincidences.loseFramesInFlight(seed, faults);
         SilentFaults silent = new SilentFaults(seed, timeoutNanos);
         faults.addAll(silent.draw(faults.size() + 1, founders, fragileHost, end()));
+        silent.drawSplitBrain(faults.size() + 1, fragileHost, end()).ifPresent(faults::add);
         return new Scenario(
                 Scenario.FORMAT,
                 seed,

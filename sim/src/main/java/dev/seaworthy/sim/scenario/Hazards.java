@@ -95,7 +95,7 @@ public final class Hazards {
 
     private static String group(FaultKind kind) {
         return switch (kind) {
-            case CRASH, KILL, PAUSE, UPGRADE, REBOOT, SUSPEND, DIVERGE -> "process";
+            case CRASH, KILL, PAUSE, UPGRADE, REBOOT, SUSPEND, DIVERGE, SPLIT_BRAIN -> "process";
             case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE, ECHO -> "network";
             case SLOW_DISK,
                     STALL_DISK,

@@ -102,6 +102,7 @@ final class ScenarioMutator {
                     ROLLBACK,
                     DIVERGE,
                     DAMAGED_BLOCK,
+                    SPLIT_BRAIN,
                     LOW_SPACE -> kind;
         };
     }

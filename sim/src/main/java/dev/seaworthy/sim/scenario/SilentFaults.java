@@ -6,6 +6,7 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Draws the faults that a replica cannot notice alone, and the comparison of digests that finds one of them. */
 final class SilentFaults {
@@ -14,6 +15,7 @@ final class SilentFaults {
     private static final int OTHER_DIGEST_PERCENT = 10;
     private static final int ROLLBACK_PERCENT = 20;
     private static final int DAMAGING_PERCENT = 50;
+    private static final int SPLIT_BRAIN_PERCENT = 20;
     private static final long SHORTEST_NANOS = 100_000;
 
     private final DrawSequence draws;
@@ -69,5 +71,19 @@ final class SilentFaults {
                     SHORTEST_NANOS));
         }
         return faults;
+    }
+
+    /** The same for the fault that only hosts suffer. */
+    Optional<Fault> drawSplitBrain(int id, int fragileNode, long healNanos) {
+        return fragileNode != 0 && draws.percent(SPLIT_BRAIN_PERCENT)
+                ? Optional.of(new Fault(
+                        id,
+                        FaultKind.SPLIT_BRAIN,
+                        null,
+                        fragileNode,
+                        draws.between(1, healNanos / 2),
+                        null,
+                        SHORTEST_NANOS))
+                : Optional.empty();
     }
 }

@@ -30,8 +30,14 @@ record TimedFaults(Dice random, FaultPlan plan) {
                             node(),
                             random.logUniform(plan.electionNanos(), plan.electionNanos() * 6));
                 case MALFORMED_COMMANDS -> plan.at(atNanos(), kind, null, 0, 1);
-                case STALL_DATABASE, SLOW_DATABASE, LOSE_FILES, ROLLBACK, DIVERGE, DAMAGED_BLOCK, LOW_SPACE ->
-                    throw new IllegalArgumentException(kind + " has to be aimed");
+                case STALL_DATABASE,
+                        SLOW_DATABASE,
+                        LOSE_FILES,
+                        ROLLBACK,
+                        DIVERGE,
+                        DAMAGED_BLOCK,
+                        SPLIT_BRAIN,
+                        LOW_SPACE -> throw new IllegalArgumentException(kind + " has to be aimed");
                 case FULL_DISK -> plan.at(atNanos(), kind, null, random.chance(15) ? 0 : node(), forNanos());
                 case ECHO, IDLE, READ_ONLY, LULL -> throw new IllegalArgumentException(kind + " is a phase");
                 case PARTITION -> addPartition();

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
@@ -47,6 +48,7 @@ public final class GroupStorage implements HostStorage {
     private final long boot;
     private final long founders;
     private final long catalogVersion;
+    private final long unboundedLoss;
     private final Map<ReplicaId, AttachedReplica> attached = new HashMap<>();
 
     /** The snapshots that were found of the replicas that have not been attached yet. */
@@ -82,6 +84,7 @@ public final class GroupStorage implements HostStorage {
         boot = log.boot();
         founders = InitialMembersDigest.of(found.get(0).restored());
         catalogVersion = log.catalogVersion();
+        unboundedLoss = log.unboundedLoss();
         scheduler = new LogScheduler(log, workers, space, limits);
         jobs = new SnapshotJobs(workers, space, limits, scheduler::usableBytes);
         shared = new AttachedReplica.Shared(log, scheduler, jobs, workers, space);
@@ -264,6 +267,29 @@ public final class GroupStorage implements HostStorage {
                     return then;
                 },
                 false);
+    }
+
+    @Override
+    public void recordRollback(long incarnation, LongConsumer then) {
+        scheduler.changeFirst(() -> {
+            long next = log.recordRollback(incarnation);
+            return () -> then.accept(next);
+        });
+    }
+
+    @Override
+    public void boundLoss(long incarnation, long version) {
+        scheduler.change(
+                () -> {
+                    log.boundLoss(incarnation, version);
+                    return () -> {};
+                },
+                false);
+    }
+
+    @Override
+    public long unboundedLoss() {
+        return unboundedLoss;
     }
 
     @Override

@@ -13,11 +13,18 @@ import java.nio.ByteBuffer;
  * @param lostReplicaId a replica with an id up to this one may have existed here, and been lost
  */
 record HostRecord(long starts, long catalogVersion, long replicas, long lostReplicaId) {
+    /** The {@link #lostReplicaId} after a rollback, until the catalog has been read. */
+    static final long UNBOUNDED = Long.MAX_VALUE;
+
     private static final byte FORMAT = 1;
     private static final int CHECKED_BYTES = 1 + 4 * Long.BYTES;
 
     HostRecord afterChange(long version, int addedReplicas) {
         return new HostRecord(starts, Math.max(catalogVersion, version), replicas + addedReplicas, lostReplicaId);
+    }
+
+    HostRecord withLostReplicaId(long bound) {
+        return new HostRecord(starts, catalogVersion, replicas, bound);
     }
 
     byte[] encode() {

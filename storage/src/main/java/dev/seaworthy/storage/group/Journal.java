@@ -110,6 +110,12 @@ final class Journal {
         }
     }
 
+    /** Counts a loss that other hosts have proved. The next {@link #epoch} is above this incarnation. */
+    void countLoss(long incarnation) {
+        long losses = Math.max(state.incarnation(), incarnation >> LOSS_SHIFT);
+        state = new HardState(state.term(), state.votedFor(), losses + 1, state.recovering());
+    }
+
     void coverReplicaId(long replicaId) {
         if (replicaId > replicaIdBound()) {
             // A vote can change only with the term.

@@ -31,12 +31,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +56,7 @@ import java.util.stream.Stream;
  * <p>Damage within a replica's keys affects only that replica, which gets the verdict that a single member would. If
  * commits are lost, any replica may have lost entries and votes. Each then starts as recovering, in a term above any it
  * has voted in and with its vote in that term spent. So does a replica whose very creation may have been lost, when the
- * catalog has it created again.
+ * catalog has it created again. A {@linkplain #recordRollback rollback} counts as such a loss.
  *
  * <p>Used by one thread at a time.
  */
@@ -123,21 +125,25 @@ public final class SharedLog implements LogScheduler.Store {
     List<Stored> openReplicas(long loadedBytesMax) {
         List<ReplicaId> registered = registered();
         boolean lost = journal.hasLoss();
-        long lostReplicaId = lost ? journal.replicaIdBound() : counters.lostReplicaId();
+        long lostReplicaId = Math.max(lost ? journal.replicaIdBound() : 0, counters.lostReplicaId());
         setCounters(new HostRecord(
                 counters.starts() + HostStorage.BOOTS_PER_START,
                 counters.catalogVersion(),
                 counters.replicas(),
                 lostReplicaId));
-        if (lost) {
-            registered.forEach(id -> markRecovering(id, new KeyedSlots(range(SLOTS, id))));
+        Set<ReplicaId> marked = registered.stream()
+                .filter(id -> lost || hasMissedRollback(id))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        if (lost || !marked.isEmpty()) {
+            marked.forEach(id -> markRecovering(id, new KeyedSlots(range(SLOTS, id))));
             journal.endLoss();
             commit();
         }
         List<Stored> found = new ArrayList<>();
         for (ReplicaId id : registered) {
             try {
-                found.add(openLog(id, range(LOG, id), range(SLOTS, id), loadedBytesMax / registered.size(), lost));
+                long shareBytes = loadedBytesMax / registered.size();
+                found.add(openLog(id, range(LOG, id), range(SLOTS, id), shareBytes, marked.contains(id)));
             } catch (AmnesiaException e) {
                 found.add(unusable(id, e.verdict().why()));
             } catch (StoreException e) {
@@ -172,22 +178,40 @@ public final class SharedLog implements LogScheduler.Store {
         return ids;
     }
 
-    private void markRecovering(ReplicaId id, SlotStore slots) {
-        HardStateRecord newest;
+    /** Whether the last loss may have taken this replica, or some of its writes. */
+    private boolean mayBeLost(ReplicaId id) {
+        return id.groupId() == GroupCatalog.GROUP_ID
+                ? counters.lostReplicaId() == HostRecord.UNBOUNDED
+                : id.member().diskId() <= counters.lostReplicaId();
+    }
+
+    /** Whether the replica has not begun its recovery, because it had halted or its process ended too early. */
+    private boolean hasMissedRollback(ReplicaId id) {
+        return mayBeLost(id)
+                && newestIn(new KeyedSlots(range(SLOTS, id)))
+                        .filter(it -> it.state().incarnation() < journal.epoch())
+                        .isPresent();
+    }
+
+    private static Optional<HardStateRecord> newestIn(SlotStore slots) {
         try {
-            newest = HardStateCopies.newest(slots.read(Slot.HARD_STATE_A), slots.read(Slot.HARD_STATE_B));
+            return Optional.ofNullable(
+                    HardStateCopies.newest(slots.read(Slot.HARD_STATE_A), slots.read(Slot.HARD_STATE_B)));
         } catch (StoreException unreadable) {
-            newest = null;
+            return Optional.empty();
         }
+    }
+
+    private void markRecovering(ReplicaId id, SlotStore slots) {
         // Both copies are replaced, so any number will do.
-        HardStateRecord old = Objects.requireNonNullElse(newest, new HardStateRecord(0, HardState.INITIAL));
+        HardStateRecord old = newestIn(slots).orElse(new HardStateRecord(0, HardState.INITIAL));
         long sequence = old.sequence() + 1;
         HardState state = new HardState(
                 journal.termBound(),
                 id.member(),
                 journal.epoch(),
                 true,
-                old.state().diverged());
+                old.state().halt());
         for (Slot slot : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
             slots.write(slot, new HardStateRecord(sequence, state).encode());
             slots.sync(slot);
@@ -249,7 +273,8 @@ public final class SharedLog implements LogScheduler.Store {
 
     /** The same for a replica that replaces its former self, and continues this incarnation. */
     Stored createFrom(ReplicaId id, SnapshotMeta snapshot, long incarnation, long catalogVersion) {
-        HardState state = new HardState(snapshot.last().term(), null, incarnation, false);
+        long least = mayBeLost(id) ? journal.epoch() : 0;
+        HardState state = new HardState(snapshot.last().term(), null, Math.max(incarnation, least), false);
         StorageBatch first = new StorageBatch(
                 1, state, 1, StorageBatch.startingFrom(snapshot).start(), List.of());
         return create(id, snapshot.configuration(), first, catalogVersion);
@@ -266,9 +291,9 @@ public final class SharedLog implements LogScheduler.Store {
             journal.coverIncarnation(first.hardState().incarnation());
             DurableLogStore.open(keys, new KeyedSlots(slots)).write(first);
         }
-        boolean lost = false;
+        // A restored replica is created only once, so it cannot be one that was lost.
+        boolean lost = first == null && mayBeLost(id);
         if (id.groupId() != GroupCatalog.GROUP_ID) {
-            lost = id.member().diskId() <= counters.lostReplicaId();
             journal.coverReplicaId(id.member().diskId());
         }
         if (lost) {
@@ -312,6 +337,25 @@ public final class SharedLog implements LogScheduler.Store {
         if (catalogVersion > counters.catalogVersion()) {
             setCounters(counters.afterChange(catalogVersion, 0));
         }
+    }
+
+    /** Stages the loss, and returns the incarnation; see {@link HostStorage#recordRollback}. */
+    long recordRollback(long incarnation) {
+        journal.countLoss(incarnation);
+        setCounters(counters.withLostReplicaId(HostRecord.UNBOUNDED));
+        return journal.epoch();
+    }
+
+    /** See {@link HostStorage#boundLoss}. */
+    void boundLoss(long incarnation, long catalogVersion) {
+        if (unboundedLoss() == incarnation) {
+            setCounters(counters.withLostReplicaId(Math.max(catalogVersion, journal.replicaIdBound())));
+        }
+    }
+
+    /** See {@link HostStorage#unboundedLoss}. */
+    long unboundedLoss() {
+        return counters.lostReplicaId() == HostRecord.UNBOUNDED ? journal.epoch() : 0;
     }
 
     /** Stages a batch, at most one per replica and commit. Throws as {@link DurableLogStore#write} does. */

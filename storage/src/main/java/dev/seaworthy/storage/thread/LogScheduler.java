@@ -111,6 +111,11 @@ public final class LogScheduler {
         changes.add(new Change(step, needsCommit));
     }
 
+    /** Like {@link #change}, for a step that must be durable no later than all that waits. */
+    public void changeFirst(Supplier<Runnable> step) {
+        changes.addFirst(new Change(step, false));
+    }
+
     void onWaiting(ReplicaLogQueue queue) {
         waiting.add(queue);
     }

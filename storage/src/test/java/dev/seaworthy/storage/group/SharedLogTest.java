@@ -80,6 +80,53 @@ class SharedLogTest {
     }
 
     @Test
+    void rollbackMakesEveryReplicaRecoverThatHasNotBegunTo() {
+        long incarnation = log.recordRollback(1);
+        log.write(replica(1), new StorageBatch(2, new HardState(2, OTHER, incarnation, true), 0, null, List.of()));
+        log.commit();
+
+        List<Stored> found = reopen();
+
+        assertEquals(List.of("damaged", "clean", "damaged"), verdicts(found));
+        for (Stored stored : found) {
+            assertTrue(stored.restored().hardState().recovering());
+            assertEquals(incarnation, stored.restored().hardState().incarnation());
+        }
+        assertEquals(List.of("clean", "clean", "clean"), verdicts(reopen()));
+    }
+
+    @Test
+    void afterARollbackNewReplicasRecoverUpToTheBoundOfTheCatalog() {
+        long incarnation = log.recordRollback(1);
+        log.commit();
+        reopen();
+        assertEquals(incarnation, log.unboundedLoss());
+        assertTrue(isCreatedRecovering(3));
+
+        log.boundLoss(incarnation, replica(4).member().diskId());
+
+        assertEquals(0, log.unboundedLoss());
+        assertTrue(isCreatedRecovering(4));
+        assertFalse(isCreatedRecovering(5));
+    }
+
+    @Test
+    void boundOfAnEarlierRollbackIsIgnored() {
+        long first = log.recordRollback(1);
+        long second = log.recordRollback(first + 1);
+
+        log.boundLoss(first, 2);
+
+        assertEquals(second, log.unboundedLoss());
+    }
+
+    private boolean isCreatedRecovering(long group) {
+        Stored created = log.create(replica(group), Configuration.NONE, group);
+        log.commit();
+        return created.restored().hardState().recovering();
+    }
+
+    @Test
     void lostEntryDamagesOnlyItsGroup() {
         directory.store().write(new WriteBatch().delete(key('G', 1, KeyLayout.entryKey(2))), true);
         List<Stored> found = reopen();

@@ -74,6 +74,11 @@ public final class CatalogCalls {
             String members = " member of group " + groupId + ", whose members are " + placement.hosts();
             if (removedId != 0 && !placement.hosts().contains(removedId)) {
                 done.accept(refused("node " + removedId + " is not a" + members));
+            } else if (removedId != 0
+                    && removedId == addedId
+                    && !placement.lostHosts(hosts).contains(addedId)) {
+                done.accept(refused("one move would keep the replica on node " + addedId
+                        + ": remove it, and add the node again when that move has ended"));
             } else if (nodeIds.contains(addedId)) {
                 done.accept(refused("node " + addedId + " is already a" + members));
             } else if (addedId == 0 && nodeIds.isEmpty()) {

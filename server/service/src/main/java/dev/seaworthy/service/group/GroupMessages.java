@@ -85,7 +85,8 @@ public final class GroupMessages {
                 .setNode(calls.nodeId())
                 .setGroup(group.groupId())
                 .setState(ReplicaStatusResponse.State.valueOf(group.state().name()))
-                .setDetail(group.detail());
+                .setDetail(group.detail())
+                .setHalt(group.halt() == null ? "" : group.halt().name());
         Status replica = group.replica();
         if (replica != null) {
             // A replica that starts knows only its snapshot to be committed.

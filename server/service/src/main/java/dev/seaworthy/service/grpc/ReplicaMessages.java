@@ -28,6 +28,8 @@ public final class ReplicaMessages {
             details.setServiceLog(ReplicaDetails.ServiceLog.valueOf(log.name()));
         }
         condition.unresponsive().forEach(it -> details.addUnresponsive(id(it)));
+        condition.splitBrain().forEach(it -> details.addSplitBrain(id(it)));
+        condition.cloned().forEach(it -> details.addCloned(id(it)));
         for (Divergence found : condition.divergences()) {
             details.addDivergencesBuilder()
                     .setReplica(id(found.member()))

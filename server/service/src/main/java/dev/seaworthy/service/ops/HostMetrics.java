@@ -85,6 +85,10 @@ public final class HostMetrics {
                     "seaworthy_raft_recovering",
                     "Whether a replica is still getting back entries that the disk has lost.",
                     health.recovering() > 0);
+            metrics.gauge(
+                    "seaworthy_raft_incarnation",
+                    "Grows whenever the disk is found to have lost acknowledged data.",
+                    health.incarnation());
             metrics.gauge("seaworthy_host_groups", "Replicas on this host, without the catalog's.", now.groups())
                     .gauge("seaworthy_host_groups_led", "Replicas that lead their group.", now.leaders())
                     .gauge("seaworthy_host_groups_leaderless", "Replicas that know no leader.", now.leaderless())

@@ -110,6 +110,8 @@ public final class HostRun implements Cluster {
             cluster.groups
                     .values()
                     .forEach(group -> group.service.model.divergences().inject(node, fault));
+        } else if (fault.kind() == FaultKind.SPLIT_BRAIN && node != 0 && toleratesLoss(fault.kind(), node)) {
+            cluster.host(node).evidence.armSplitBrain();
         }
         if (fault.kind() == FaultKind.DAMAGED_BLOCK) {
             cluster.groups
@@ -196,7 +198,10 @@ public final class HostRun implements Cluster {
             operations.addAll(group.history.history().operations());
         }
         if (world.violation() == null) {
-            cluster.hosts.stream().filter(SimHost::isUp).forEach(host -> host.lifeCycle.verifyFiles());
+            cluster.hosts.stream().filter(SimHost::isUp).forEach(host -> {
+                host.evidence.checkDisk();
+                host.lifeCycle.verifyFiles();
+            });
         }
         return new Counts(
                 cluster.groups.values().stream()
