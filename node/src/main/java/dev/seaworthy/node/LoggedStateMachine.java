@@ -167,8 +167,8 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork, DigestS
             preparedNanos = 0;
         } catch (IOException | RuntimeException e) {
             LOG.error(
-                    "{}: the state machine could not be restored from a snapshot. The snapshot stays on the disk:"
-                            + " correct the state machine, and start the node again",
+                    "{}: the state machine could not be restored from a snapshot. The snapshot stays on the disk."
+                            + " Correct the following cause, and start the node again",
                     name,
                     e);
             throw e;

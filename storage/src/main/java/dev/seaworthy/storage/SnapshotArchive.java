@@ -215,6 +215,9 @@ public final class SnapshotArchive implements AutoCloseable {
         String kept = "";
         if (snapshot != null) {
             kept = SnapshotFormat.nameOf(snapshot);
+            if (!names().contains(kept)) {
+                throw SnapshotFormat.damaged(kept, "its file is missing");
+            }
             SnapshotMeta stored = SnapshotFormat.read(blobs, kept);
             if (!stored.equals(snapshot)) {
                 throw SnapshotFormat.damaged(kept, "it is " + stored + " instead of " + snapshot);

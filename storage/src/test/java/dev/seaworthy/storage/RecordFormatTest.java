@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
@@ -90,9 +91,16 @@ class RecordFormatTest {
     }
 
     @Test
+    void splitBrainIsTheThirdFlagOfTheHardState() {
+        HardStateRecord halted = new HardStateRecord(9, new HardState(1, null, 0, false, HaltCode.SPLIT_BRAIN));
+        assertEquals(4, halted.encode()[41]);
+        assertEquals(halted, HardStateRecord.decodeOrNull(halted.encode()));
+    }
+
+    @Test
     void invalidHardStateIsNotDecoded() {
         byte[] value = new HardStateRecord(9, HardState.INITIAL).encode();
-        value[41] = 4;
+        value[41] = 6;
         RecordChecksum.close(new byte[] {'H'}, value);
         assertNull(HardStateRecord.decodeOrNull(value));
         assertNull(HardStateRecord.decodeOrNull(new byte[SlotStore.SLOT_BYTES]));

@@ -103,7 +103,7 @@ final class StateReport {
         if (groupId == null) {
             replacements.add(new Remedy.ReplaceMember(nodeId));
         } else if (groupId != GroupCatalog.GROUP_ID && voters.contains(nodeId)) {
-            replacements.add(new Remedy.ReplaceReplica(groupId, nodeId, voters));
+            replacements.add(new Remedy.ReplaceReplica(groupId, nodeId));
         }
     }
 

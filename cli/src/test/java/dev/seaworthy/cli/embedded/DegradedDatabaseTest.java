@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import java.io.IOException;
@@ -46,10 +48,21 @@ class DegradedDatabaseTest {
     private final AtomicLong damagedMember = new AtomicLong();
     private final AtomicLong failingMember = new AtomicLong();
     private final AtomicLong hungMember = new AtomicLong();
+    private final AtomicLong unreadableMember = new AtomicLong();
+    private final CompletableFuture<Void> repairBegun = new CompletableFuture<>();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
     /** What is wrong with the checkpoints that arrive; null for nothing. */
     private volatile Defect defect;
+
+    private static final class WrongChecksum extends RuntimeException implements DataCorruption {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String evidence() {
+            return "a page has a wrong checksum";
+        }
+    }
 
     private final class Counter extends LevelDbCounter {
         private final long member;
@@ -57,6 +70,14 @@ class DegradedDatabaseTest {
         Counter(long member, Path directory) throws IOException {
             super(directory);
             this.member = member;
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            if (unreadableMember.compareAndSet(member, -member)) {
+                throw new WrongChecksum();
+            }
+            return super.query(query);
         }
 
         @Override
@@ -72,6 +93,10 @@ class DegradedDatabaseTest {
             CheckpointWriter writer = super.checkpoint(directory);
             return () -> {
                 writer.write();
+                if (unreadableMember.get() < 0) {
+                    repairBegun.complete(null);
+                    released.join();
+                }
                 if (member == failingMember.get()) {
                     throw new IOException("the quota is exceeded");
                 }
@@ -131,6 +156,33 @@ class DegradedDatabaseTest {
             assertEquals(COMMANDS, read(cluster.restart(3)));
             assertNotEquals(damaged, cluster.server(3).leaderId());
             assertTrue(metric(cluster.server(damaged), "durable_failures") > 0);
+        }
+    }
+
+    @Test
+    void lastIntactVoterCannotBeRemovedBeforeItHasRepairedTheOther() throws Exception {
+        try (EmbeddedCluster cluster = cluster()) {
+            propose(cluster.server(1), "add");
+            long leader = awaitLeader(cluster, new AtomicLong());
+            RaftServer intact = cluster.server(leader);
+            RaftServer damaged = cluster.server(leader % 3 + 1);
+            intact.removeMember(damaged.nodeId() % 3 + 1).join();
+            unreadableMember.set(damaged.nodeId());
+            CompletableFuture<byte[]> unused = damaged.readLocal(new byte[0]);
+            repairBegun.join();
+
+            try {
+                String endpoints = "--endpoints=" + intact.clientAddress().orElseThrow();
+                assertNotEquals(
+                        0,
+                        Shell.run("member", "remove", Long.toString(leader), "--timeout=3s", endpoints)
+                                .code());
+            } finally {
+                released.complete(null);
+            }
+
+            assertEquals(1, read(damaged));
+            assertEquals(2, damaged.members().join().size());
         }
     }
 

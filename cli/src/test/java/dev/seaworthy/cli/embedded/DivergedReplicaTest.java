@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
-import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.etcd.AlarmMember;
 import dev.seaworthy.etcd.AlarmRequest;
 import dev.seaworthy.etcd.AlarmType;
@@ -218,7 +218,7 @@ class DivergedReplicaTest {
 
             RaftServer added = cluster.addMember();
 
-            await(() -> added.members().join().stream().noneMatch(it -> it.learner()));
+            await(() -> added.members().join().stream().allMatch(RaftServer.MemberInfo::voter));
             assertEquals(1, read(added));
             await(() -> corruptMembers(added).isEmpty());
         }

@@ -11,6 +11,7 @@ import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Transaction;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -32,10 +33,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  * first advice in its log. In the end, each replica must have every acknowledged row.
  */
 @Tag("e2e")
-@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FlippedBitTest {
     private static final int VICTIM = 3;
     private static final ServiceProcesses.Code CODE = ServiceProcesses.Code.current(Rows.Rules.class);
+
+    /** A smaller table has no rows. */
+    private static final int TABLE_BYTES_MIN = 1_000;
 
     /** Each group is one kind of advice. */
     private static final Pattern ADVICE = Pattern.compile("(?<restart>a start rebuilds the log)"
@@ -86,7 +90,10 @@ class FlippedBitTest {
             write();
             cluster.deploy(VICTIM, CODE);
             write();
+            cluster.stop(VICTIM);
             Set<String> kinds = new TreeSet<>(files().map(this::kindOf).toList());
+            cluster.start(VICTIM, CODE);
+            cluster.awaitHealth();
             assertTrue(
                     kinds.containsAll(List.of("log/N.sst", "snapshots/N", "state/current/tables/N.sst")),
                     kinds::toString);
@@ -95,7 +102,8 @@ class FlippedBitTest {
                 String log = damageAndStart(files, kind.isHost());
                 if (files.equals("state/current/tables/N.sst")) {
                     assertTrue(
-                            log.contains("serves again") && !ADVICE.matcher(log).find(), log);
+                            log.contains("serves again") && !ADVICE.matcher(log).find(),
+                            () -> "the table was not replaced: " + log);
                 }
             }
         }
@@ -119,12 +127,15 @@ class FlippedBitTest {
 
     /** Returns what the damaged process has logged. */
     private String damageAndStart(String kind, boolean isHost) throws Exception {
-        while (largest(kind).isEmpty()) {
-            // A new replica has no tables yet.
-            cluster.deploy(VICTIM, CODE);
-            write();
-        }
         cluster.stop(VICTIM);
+        for (int restarts = 0; largest(kind).isEmpty(); restarts++) {
+            // A new replica has no tables yet.
+            assertTrue(restarts < 3, "there is no " + kind);
+            cluster.start(VICTIM, CODE);
+            cluster.awaitHealth();
+            write();
+            cluster.stop(VICTIM);
+        }
         flipBit(largest(kind).orElseThrow());
         int logged = cluster.log(VICTIM).length();
         cluster.start(VICTIM, CODE);
@@ -173,7 +184,7 @@ class FlippedBitTest {
         Path data = cluster.directory(VICTIM);
         return Directories.files(data, it -> true).stream()
                 .map(data::resolve)
-                .filter(it -> it.toFile().length() > 0)
+                .filter(it -> Files.isRegularFile(it) && it.toFile().length() > 0)
                 .filter(it -> !kindOf(it).matches(".*(set-aside|damaged|cut-|native|LOG).*"));
     }
 
@@ -187,18 +198,21 @@ class FlippedBitTest {
     }
 
     private Optional<Path> largest(String kind) throws IOException {
-        return files().filter(it -> kindOf(it).equals(kind))
+        long bytesMin = kind.endsWith(".sst") ? TABLE_BYTES_MIN : 1;
+        return files().filter(it -> kindOf(it).equals(kind) && it.toFile().length() >= bytesMin)
                 .max(Comparator.comparingLong(it -> it.toFile().length()));
     }
 
-    /** In the middle of the content, without the zeros that fill a file up. */
+    /** In a row of a table, which queries read; otherwise in the middle, without the zeros that fill a file up. */
     private static void flipBit(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int end = bytes.length;
         while (end > 1 && bytes[end - 1] == 0) {
             end--;
         }
-        bytes[end / 2] ^= 4;
+        boolean isTable = file.getParent().endsWith("tables") && file.toString().endsWith(".sst");
+        int row = isTable ? new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf("rows\0") : -1;
+        bytes[row < 0 ? end / 2 : row] ^= 4;
         Files.write(file, bytes);
     }
 }

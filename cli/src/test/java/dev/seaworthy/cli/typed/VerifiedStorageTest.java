@@ -54,7 +54,8 @@ class VerifiedStorageTest {
     private static List<Path> filesWithTheNote(Path folder, String suffix) {
         List<Path> found = new ArrayList<>();
         try {
-            for (Path file : Directories.files(folder, it -> it.toString().endsWith(suffix))) {
+            for (Path file : Directories.files(
+                    folder, it -> Files.isRegularFile(it) && it.toString().endsWith(suffix))) {
                 if (Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1)
                         .contains("tea")) {
                     found.add(folder.resolve(file));
@@ -108,11 +109,11 @@ class VerifiedStorageTest {
     }
 
     @Test
-    void replicaWithADamagedTableIsMovedOffItsHostAndBack() throws Exception {
+    void replicaWithADamagedTableIsReplacedOnItsHost() throws Exception {
         try (Deployment cluster = new Deployment(Deployment.Kind.HOSTS_ON_DISK, home, 3, Notes.Rules.SERVICE)) {
             writeAndStop(cluster);
 
-            move(cluster, damageAndVerify(cluster.directory(3), "state", ".sst", "damaged"));
+            follow(cluster, damageAndVerify(cluster.directory(3), "state", ".sst", "damaged"));
 
             Deployment.await(() -> !filesWithTheNote(cluster.directory(3).resolve("state"), ".log")
                     .isEmpty());
@@ -128,7 +129,7 @@ class VerifiedStorageTest {
     }
 
     @Test
-    void replicaWithADamagedSnapshotIsMovedOffItsHostAndBack() throws Exception {
+    void replicaWithADamagedSnapshotIsReplacedOnItsHost() throws Exception {
         try (Deployment cluster = new Deployment(Deployment.Kind.HOSTS_IN_MEMORY, home, 3, Notes.Rules.SERVICE)) {
             cluster.client(Notes.class).blocking().write("tea", Duration.ofDays(1));
             Deployment.await(() -> {
@@ -138,14 +139,14 @@ class VerifiedStorageTest {
             });
             cluster.stop(3);
 
-            move(cluster, damageAndVerify(cluster.directory(3), "snapshots", "", "amnesia"));
+            follow(cluster, damageAndVerify(cluster.directory(3), "snapshots", "", "amnesia"));
 
             cluster.stop(3);
             verify(cluster.directory(3)).expect(0);
         }
     }
 
-    private static void move(Deployment cluster, List<String> commands) throws Exception {
+    private static void follow(Deployment cluster, List<String> commands) throws Exception {
         cluster.restart(3);
         for (String command : commands) {
             run(cluster, command);

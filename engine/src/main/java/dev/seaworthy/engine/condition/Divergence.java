@@ -49,7 +49,10 @@ public record Divergence(Member member, Kind kind, Verdict verdict, long firstIn
         return "check that the state machine is deterministic and the same on all nodes, then "
                 + (verdict == Verdict.NO_MAJORITY
                         ? "restore all replicas from the backup of one"
-                        : "replace the replica of node " + member.nodeId())
+                        : "replace the replica of node " + member.nodeId()
+                                + (verdict == Verdict.REPORTED && isOfState()
+                                        ? ", unless it is a learner and agrees after a snapshot"
+                                        : ""))
                 + "; see docs/operators/divergence.md";
     }
 }

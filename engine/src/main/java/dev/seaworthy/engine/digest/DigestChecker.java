@@ -64,7 +64,10 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
     private DigestChecker(DigestSource source, DigestOptions options) {
         this.source = source;
         this.options = options;
-        recorder = new DigestRecorder(source, options.intervalNanos());
+        recorder = new DigestRecorder(
+                source,
+                options.intervalNanos(),
+                () -> host.core().configuration().isVoter(host.core().self()));
     }
 
     /** A new checker for one replica; empty if the options disable it. */
@@ -273,12 +276,9 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
         host.reportDivergences(findings.stream().map(Finding::divergence).toList());
         for (Finding finding : findings) {
             Divergence found = finding.divergence();
-            boolean isOwn = finding.process() == host.processId()
-                    && found.member().equals(host.core().self());
-            if (isOwn && found.isOfState() && found.lastIndex() >= recorder.restoredIndex()) {
-                recorder.expectCorrection();
-            }
-            if (isOwn && finding.halts()) {
+            if (finding.halts()
+                    && finding.process() == host.processId()
+                    && found.member().equals(host.core().self())) {
                 haltEvidence = found.describe() + ": " + found.remedy() + AFTER_HALT;
                 // A stalled disk must not keep it serving. Without the mark, its next process is found out again.
                 haltDeadlineNanos = host.now() + options.intervalNanos();

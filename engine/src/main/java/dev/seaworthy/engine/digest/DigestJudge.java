@@ -97,6 +97,12 @@ final class DigestJudge {
         Reporter known = reporters.get(member);
         Reporter from = known != null && known.process == report.process() ? known : new Reporter(member, report);
         reporters.put(member, from);
+        if (report.restoredIndex() > from.restoredIndex && members.learners().contains(member)) {
+            // The snapshot may have corrected its replay. Late voters must not decide those windows when it is a voter.
+            comparisons
+                    .values()
+                    .forEach(it -> it.samples().removeIf(sample -> sample.from().equals(from)));
+        }
         from.restoredIndex = Math.max(from.restoredIndex, report.restoredIndex());
         findings.computeIfPresent(
                 member,

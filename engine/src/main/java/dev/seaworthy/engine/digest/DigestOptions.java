@@ -2,7 +2,6 @@ package dev.seaworthy.engine.digest;
 
 import dev.seaworthy.engine.condition.DivergencePolicy;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 /**
  * How a replica checks its state: against those of others by digests, and against its checksums.
@@ -13,13 +12,15 @@ import java.util.concurrent.TimeUnit;
  * @param scrubNanos how often it reads all its stored state, in steps that are an interval apart; 0 for never
  */
 public record DigestOptions(DivergencePolicy policy, long intervalNanos, boolean verifiesAtStart, long scrubNanos) {
+    private static final long DAY_NANOS = 86_400_000_000_000L;
+
     /** What production uses. */
     public static final DigestOptions DEFAULT =
             new DigestOptions(DivergencePolicy.HALT_ON_STATE, 1_000_000_000L, false);
 
     /** Options with a scrub each day. */
     public DigestOptions(DivergencePolicy policy, long intervalNanos, boolean verifiesAtStart) {
-        this(policy, intervalNanos, verifiesAtStart, TimeUnit.DAYS.toNanos(1));
+        this(policy, intervalNanos, verifiesAtStart, DAY_NANOS);
     }
 
     /** A copy with another policy. */

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Computes the windows of one replica, and keeps the recent ones. Not thread safe. */
@@ -20,10 +21,10 @@ final class DigestRecorder {
 
     private final DigestSource source;
     private final long intervalNanos;
+    private final BooleanSupplier isVoter;
     private final ArrayDeque<Finished> finished = new ArrayDeque<>();
     private long intervalsWithEntries;
     private long restoredIndex;
-    private boolean expectsCorrection;
 
     // The unfinished window.
     private long firstIndex = 1;
@@ -31,7 +32,8 @@ final class DigestRecorder {
     private long interval;
     private Digest results = new Digest();
 
-    DigestRecorder(DigestSource source, long intervalNanos) {
+    DigestRecorder(DigestSource source, long intervalNanos, BooleanSupplier isVoter) {
+        this.isVoter = isVoter;
         this.source = source;
         this.intervalNanos = intervalNanos;
     }
@@ -68,11 +70,6 @@ final class DigestRecorder {
                 .toList();
     }
 
-    /** The state is wrong, so the windows up to the next snapshot say nothing about the state after it. */
-    void expectCorrection() {
-        expectsCorrection = true;
-    }
-
     /** See {@link DigestReport#restoredIndex}. */
     long restoredIndex() {
         return restoredIndex;
@@ -86,10 +83,9 @@ final class DigestRecorder {
     private void skipTo(long appliedIndex) {
         if (appliedIndex != lastIndex) {
             restoredIndex = appliedIndex;
-            if (expectsCorrection) {
-                // The next leader would judge them, when this replica may be a voter.
+            if (!isVoter.getAsBoolean()) {
+                // The snapshot may have corrected a replay. A later leader would hold those windows against a voter.
                 finished.clear();
-                expectsCorrection = false;
             }
             beginAfter(appliedIndex);
         }

@@ -109,6 +109,11 @@ final class CheckpointSender implements CheckpointListener {
         return isCreating() && host.now() - creatingSinceNanos > hungAfterNanos;
     }
 
+    /** Whether a member has lately asked for the replacement of a damaged database. */
+    boolean repairs(Member member) {
+        return receivers.containsKey(member) && receivers.get(member).repairs;
+    }
+
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
     void onManifestRequest(Member from, long wantedIndex, long knownId, boolean repairs) {
         if (!isLeader() || wantedIndex > host.replica().appliedIndex()) {

@@ -120,6 +120,11 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
+    public boolean isAbandonedAt(Member member) {
+        return member.equals(host.core().self()) ? database.isAbandoned() : sender.repairs(member);
+    }
+
+    @Override
     public boolean onReadFailure(Throwable cause) {
         return damage.onFailure("evaluating a call", cause);
     }

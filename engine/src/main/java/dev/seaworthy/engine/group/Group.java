@@ -242,7 +242,7 @@ final class Group implements Transport {
         if (claimant != null && frame.leaderTerm() != 0 && isOwn) {
             liveness.onClaim(claimant, frame.leaderTerm());
         }
-        if (wakesLeader(frame.parts()[0])) {
+        if (isOwn && wakesLeader(frame.parts()[0])) {
             liveness.wake();
         }
         if (startup != null) {

@@ -63,7 +63,7 @@ public final class GroupRecovery {
     public enum Source {
         /** In its replica, if it runs one. */
         REPLICA,
-        /** Possibly in its files, because the replica has halted or has lost entries. */
+        /** Possibly in its files, because the replica has halted, has lost entries, or has given up its database. */
         FILES,
         /** In the backup that was to become its replica. */
         UPLOAD,
@@ -79,7 +79,8 @@ public final class GroupRecovery {
             return Source.NONE;
         }
         boolean isDamaged = group.isHalted()
-                || position(groupId).filter(ReplicaPosition::recovering).isPresent();
+                || position(groupId).filter(ReplicaPosition::recovering).isPresent()
+                || group.hasDamagedDatabase() && group.control().isLoading();
         return isDamaged && groupId != GroupCatalog.GROUP_ID ? Source.FILES : Source.REPLICA;
     }
 

@@ -31,8 +31,9 @@ final class Applier {
 
     /** Index of the last entry that a snapshot was asked to cover. */
     private long wantedIndex;
-    /** Index of the last entry of the last snapshot that has proved damaged; -1 if none has. */
-    private long damagedIndex = -1;
+
+    /** The snapshot that has proved damaged; null if none has, or it was written again. */
+    private SnapshotMeta damaged;
 
     /** Whether that has yet to be written again. */
     private boolean rewrites;
@@ -297,7 +298,9 @@ final class Applier {
     private boolean isSnapshotDue() {
         return schedule.isDue(appliedIndex - snapshotIndex)
                 || wantedIndex > snapshotIndex
-                || damagedIndex == snapshotIndex && (rewrites || appliedIndex > snapshotIndex);
+                || damaged != null
+                        && damaged.last().index() == snapshotIndex
+                        && (rewrites || appliedIndex > snapshotIndex);
     }
 
     /**
@@ -305,7 +308,7 @@ final class Applier {
      * If the state machine encodes it differently, the core drops that, and the next entry brings another one.
      */
     void replaceDamaged(SnapshotMeta snapshot) {
-        damagedIndex = snapshot.last().index();
+        damaged = snapshot;
         rewrites = true;
     }
 
@@ -323,6 +326,7 @@ final class Applier {
     /** Records that the snapshot was saved. Must be called before the core is notified. */
     void snapshotSaved(SnapshotMeta saved) {
         schedule.onSnapshotSize(saved.bytes());
+        damaged = saved.equals(damaged) ? null : damaged;
         endSave(saved);
     }
 

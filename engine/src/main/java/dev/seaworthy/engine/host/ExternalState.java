@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.function.Consumer;
@@ -48,6 +49,11 @@ public interface ExternalState extends ReplicaExtension {
      */
     default long abandonedSinceNanos() {
         return Long.MAX_VALUE;
+    }
+
+    /** Whether this leader knows that a member, which may be itself, waits for the replacement of its state. */
+    default boolean isAbandonedAt(Member member) {
+        return false;
     }
 
     /** Another extension could not read this state. Returns whether it will be replaced, so that no halt is needed. */

@@ -121,8 +121,8 @@ public final class Replica {
                 core,
                 ports.observer(),
                 waiting.changes(),
-                conditions,
-                ReplicaExtension.find(extensions, PromotionCheck.class));
+                new RequestedChanges.States(
+                        conditions, applier.external(), ReplicaExtension.find(extensions, PromotionCheck.class)));
         parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
         applyLoop = new ApplyLoop(options, ports, core, parts);

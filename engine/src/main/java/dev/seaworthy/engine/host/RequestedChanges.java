@@ -22,25 +22,21 @@ final class RequestedChanges {
     private record Requested(
             MembershipChange change, long rollCall, long askedNanos, ProposalOutcome.Listener listener) {}
 
+    /** What a leader knows of the states of its members. */
+    record States(ConditionTracker conditions, ExternalState external, Optional<PromotionCheck> promotions) {}
+
     private final RaftCore core;
     private final ReplicaObserver observer;
     private final PendingChanges accepted;
-    private final ConditionTracker conditions;
-    private final Optional<PromotionCheck> promotions;
+    private final States states;
     private final ArrayDeque<Requested> requested = new ArrayDeque<>();
 
     /** @param accepted takes the changes that the core accepts */
-    RequestedChanges(
-            RaftCore core,
-            ReplicaObserver observer,
-            PendingChanges accepted,
-            ConditionTracker conditions,
-            Optional<PromotionCheck> promotions) {
+    RequestedChanges(RaftCore core, ReplicaObserver observer, PendingChanges accepted, States states) {
         this.core = core;
         this.observer = observer;
         this.accepted = accepted;
-        this.conditions = conditions;
-        this.promotions = promotions;
+        this.states = states;
     }
 
     void add(long nowNanos, MembershipChange change, ProposalOutcome.Listener listener) {
@@ -64,6 +60,7 @@ final class RequestedChanges {
         // No member has answered the last of all roll calls, so the core checks everything else, and then refuses.
         long rollCall = unconfirmed.isEmpty() ? next.rollCall() : Long.MAX_VALUE;
         Admission admission = needsHaltingVoter(next.change().target())
+                        || keepsOnlyDamaged(next.change().target())
                 ? new Admission(0, Reason.VOTERS_MISSING)
                 : core.onChangeMembership(nowNanos, next.change(), rollCall);
         if (admission.isAccepted()) {
@@ -74,7 +71,7 @@ final class RequestedChanges {
                                 core.rollCallTimeoutNanos(next.change().target()),
                                 unconfirmed.isEmpty()
                                         ? 0
-                                        : promotions.orElseThrow().timeoutNanos())) {
+                                        : states.promotions().orElseThrow().timeoutNanos())) {
             return false;
         } else if (admission.refusal() == Reason.VOTERS_MISSING && !unconfirmed.isEmpty()) {
             refuse(
@@ -94,18 +91,18 @@ final class RequestedChanges {
 
     /** The learners that the change would promote, although their states are not known to be right. */
     private List<Member> unconfirmed(long nowNanos, Requested next) {
-        if (promotions.isEmpty() || core.role() != RoleName.LEADER) {
+        if (states.promotions().isEmpty() || core.role() != RoleName.LEADER) {
             return List.of();
         }
         return next.change().target().voters().stream()
                 .filter(core.configuration().learners()::contains)
-                .filter(it -> !promotions.get().permits(it, nowNanos - next.askedNanos()))
+                .filter(it -> !states.promotions().get().permits(it, nowNanos - next.askedNanos()))
                 .toList();
     }
 
     /** A replica that has diverged still answers roll calls, or leads, until it has saved that verdict and halts. */
     private boolean needsHaltingVoter(Configuration target) {
-        List<Member> halting = conditions.divergences().stream()
+        List<Member> halting = states.conditions().divergences().stream()
                 .filter(it -> it.verdict() == Divergence.Verdict.HALTED)
                 .map(Divergence::member)
                 .toList();
@@ -113,6 +110,13 @@ final class RequestedChanges {
                 && !target.voters().equals(core.configuration().voters())
                 && !halting.isEmpty()
                 && !target.isQuorum(it -> !halting.contains(it));
+    }
+
+    /** Only a voter with an intact database can lead, and so repair the others. */
+    private boolean keepsOnlyDamaged(Configuration target) {
+        return core.role() == RoleName.LEADER
+                && !target.voters().isEmpty()
+                && target.voters().stream().allMatch(states.external()::isAbandonedAt);
     }
 
     private String detail(long nowNanos, Requested refused, Reason reason) {

@@ -37,7 +37,7 @@ class DigestRecorderTest {
     }
 
     private static List<DigestWindow> record(long first, long last, LongUnaryOperator time) {
-        DigestRecorder recorder = new DigestRecorder(DigestSource.NONE, INTERVAL_NANOS);
+        DigestRecorder recorder = new DigestRecorder(DigestSource.NONE, INTERVAL_NANOS, () -> true);
         for (long index = first; index <= last; index++) {
             byte[] bytes = {(byte) index};
             recorder.beforeApply(new LogEntry(index, 1, EntryKind.COMMAND, time.applyAsLong(index), bytes));

@@ -139,10 +139,18 @@ public final class DurableNode {
         return host.service().damage();
     }
 
+    /** A call begins to use the open database. */
+    void onUse() {
+        if (isLateJob) {
+            damage().report("USED_AGAIN", Sentence.node(host.id()), " uses a database that it knows to be damaged");
+        }
+    }
+
     /** A call reads the database in a directory, and fails if it meets a damaged block. */
     void onAccess(Path directory, DamageOracle.Access access) {
-        if (isLateJob && access != DamageOracle.Access.OPEN) {
-            damage().report("USED_AGAIN", Sentence.node(host.id()), " uses a database that it knows to be damaged");
+        // The writer of a checkpoint that has begun must run, because it releases what that has pinned.
+        if (access != DamageOracle.Access.OPEN && access != DamageOracle.Access.CHECKPOINT) {
+            onUse();
         }
         if (directory.equals(disk.files.current()) && disk.installing() == null) {
             damage().onAccess(host.id(), access);

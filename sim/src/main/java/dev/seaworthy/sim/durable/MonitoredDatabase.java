@@ -275,6 +275,7 @@ final class MonitoredDatabase extends RecordedDatabase {
     @Override
     public CheckpointWriter checkpoint(Path target) throws Exception {
         node.host.trace("begins a checkpoint of index " + index);
+        node.onUse();
         if (node.host.failsCheckpoint()) {
             throw new InjectedFailure();
         }

@@ -143,6 +143,13 @@ public final class GroupServiceOracle implements ReplicaSet {
         String excuse = isFlooded(node) || isProposal && group.history.isOverloaded(arrivedNanos)
                 ? EXHAUSTED
                 : model.excuseOfCall(node, arrivedNanos);
+        long fullNanos = world.faults().diskFullNanos();
+        if (excuse == null
+                && fullNanos >= 0
+                && arrivedNanos < fullNanos + cluster.spec.storage().pollNanos() + world.timeoutNanos()) {
+            // A host notices free space at its next poll. Its last notice is valid for a timeout, if the next is lost.
+            excuse = "a disk was full a moment ago";
+        }
         if (awaitsVersions) {
             excuse = "a broken member may run a release without the feature";
         }

@@ -26,10 +26,13 @@ record DataLossLimiter(MemberCluster cluster) {
                 && asked.stream().allMatch(it -> it.expectedIndex() < committed || areSafe(it.target(), victim));
     }
 
-    /** Whether a member's disk is gone, or has lost entries that it has not recovered yet. */
+    /** Whether a member's disk is gone, has lost entries that it has not recovered yet, or has a damaged database. */
     boolean hasLost(Member member) {
         SimNode node = cluster.node((int) member.nodeId());
-        return !node.member().equals(member) || node.isRecovering() || cluster.oracles.wasRolledBack(node.id);
+        return !node.member().equals(member)
+                || node.isRecovering()
+                || cluster.oracles.wasRolledBack(node.id)
+                || cluster.service.damage().isDamaged(node.id);
     }
 
     private boolean areSafe(Configuration configuration, Member victim) {

@@ -267,7 +267,10 @@ public final class MemberCluster implements Cluster {
         } else if (fault.kind() == FaultKind.DAMAGED_BLOCK
                 && node != 0
                 && node(node).hasDatabase()) {
-            service.damage().inject(node, fault);
+            // The only member with all entries could be the damaged one, and could not catch the others up.
+            if (new DataLossLimiter(this).allows(node(node).member())) {
+                service.damage().inject(node, fault);
+            }
         } else if (fault.kind() == FaultKind.DAMAGED_BLOCK
                 && node != 0
                 && node(node).isUp()

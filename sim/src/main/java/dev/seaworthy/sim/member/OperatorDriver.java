@@ -100,7 +100,7 @@ final class OperatorDriver implements OperatorWorld {
             case CHANGE -> {
                 MembershipChange change = request.change();
                 node.monitor.changeRequested(change);
-                OutcomeOracle.Request pending = world.outcomes().asked(node.id, "a membership change", world.now());
+                OutcomeOracle.Request pending = world.outcomes().asked(node.id, OutcomeOracle.CHANGE, world.now());
                 node.replica().changeMembership(change, outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -175,6 +175,11 @@ final class OperatorDriver implements OperatorWorld {
                     request.number(),
                     () -> onRequest(cluster.node(node), request));
         }
+    }
+
+    @Override
+    public boolean statesDiffer() {
+        return cluster.service.divergences().hasLastingDifference();
     }
 
     @Override

@@ -130,8 +130,11 @@ final class ServedCluster implements Environment {
         }
         restSinceNanos = restSinceNanos < 0 ? now() : restSinceNanos;
         long withinNanos = 2 * spec.limits().calls().timeoutNanos() + TimeBound.ELECTION.nanos(scenario());
+        // The members keep trying to promote a learner whose digest never agrees.
+        boolean keepsPromoting =
+                !configuration().learners().isEmpty() && service().divergences().hasLastingDifference();
         for (int node = 1; node <= scenario().nodes(); node++) {
-            if (isMember(node) && !server(node).isIdle()) {
+            if (isMember(node) && !server(node).isIdle() && !keepsPromoting) {
                 if (now() - restSinceNanos > withinNanos) {
                     report(
                             "Idle",

@@ -26,7 +26,7 @@ import java.util.List;
  *
  * <p>At the heal the operator drops all actions. Instead it replaces every member whose disk is lost. Then, or
  * {@linkplain Scenario#transferAtRest when the cluster has come to rest}, it transfers leadership, unless the leader is
- * the only voter. Both must succeed in bounded time.
+ * the only voter. Both must succeed in bounded time, except that a new member whose state differs gets no vote.
  *
  * <p>Driven by events, each of which carries the virtual time. Not thread safe.
  */
@@ -161,7 +161,8 @@ public final class Operator {
             leader = leader == askedNode ? 0 : leader;
             open = null;
         }
-        if (!healed && now - begunAt > GIVE_UP_ELECTIONS * electionNanos) {
+        boolean mayNeverEnd = !healed || current.action().kind() == ActionKind.REPLACE && world.statesDiffer();
+        if (mayNeverEnd && now - begunAt > GIVE_UP_ELECTIONS * electionNanos) {
             int given = current.action().id();
             world.emit(() -> new OperatorEvent.ActionGivenUp(given));
             finish(now);

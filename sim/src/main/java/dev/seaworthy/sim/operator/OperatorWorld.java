@@ -14,6 +14,11 @@ public interface OperatorWorld extends Inventory {
      */
     void wakeAt(long atNanos, long token);
 
+    /** Whether a replica has a wrong state that no snapshot corrects. */
+    default boolean statesDiffer() {
+        return false;
+    }
+
     /** Notifies the run's listener, if there is one, of what the operator has done. */
     void emit(Supplier<RunEvent> event);
 }

@@ -21,6 +21,9 @@ public final class OutcomeOracle {
 
     private static final String READ = "a linearizable read";
 
+    /** What a membership change is called. */
+    public static final String CHANGE = "a membership change";
+
     private final ViolationSink sink;
     private long readWithinNanos;
     private final ArrayDeque<Request>[] reads;
@@ -146,6 +149,12 @@ public final class OutcomeOracle {
     public long owesSince(int node) {
         Request oldest = oldest(others[node]);
         return oldest == null ? Long.MAX_VALUE : oldest.sinceNanos;
+    }
+
+    /** Whether that request is a membership change. */
+    public boolean owesChange(int node) {
+        Request oldest = oldest(others[node]);
+        return oldest != null && oldest.what.equals(CHANGE);
     }
 
     /** A fault may delay messages for so long, after which a read timeout may be twice that. */

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.service;
 
-import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -11,6 +10,7 @@ import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.world.World;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -89,10 +89,13 @@ public final class DamageOracle {
     }
 
     private boolean hasOtherCopies() {
-        Replica replica = model.replicas.replica(node);
         return model.isMember(node)
                 && model.replicas.oracles().committedConfiguration().voters().size() >= VOTERS_MIN
-                && (replica == null || replica.core().configuration().voters().size() >= VOTERS_MIN);
+                && IntStream.rangeClosed(1, world.scenario().nodes())
+                        .mapToObj(model.replicas::replica)
+                        .filter(it -> it != null
+                                && !it.core().configuration().voters().isEmpty())
+                        .allMatch(it -> it.core().configuration().voters().size() >= VOTERS_MIN);
     }
 
     /** A replica reports that it gives up its database. */
@@ -101,6 +104,11 @@ public final class DamageOracle {
             report("FALSE_ALARM", Sentence.node(reporter), " gives up a database that is intact");
         }
         isAbandoned = true;
+    }
+
+    /** Whether the database of a node has a damaged block. */
+    public boolean isDamaged(int other) {
+        return other == node;
     }
 
     /** Whether the process of this node has read a damaged block, and has no other database yet. */

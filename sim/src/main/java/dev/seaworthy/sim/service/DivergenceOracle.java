@@ -43,6 +43,7 @@ import java.util.stream.IntStream;
 public final class DivergenceOracle {
     private static final String DIVERGENCE = "Divergence";
     private static final int SCRUB_INTERVALS = 5;
+    private static final int PROMOTION_INTERVALS = 5;
 
     private final World world;
     private final ServiceModel model;
@@ -79,6 +80,18 @@ public final class DivergenceOracle {
         return intervalNanos != null && scenario.replica().has(Variation.SCRUBS) ? SCRUB_INTERVALS * intervalNanos : 0;
     }
 
+    /** For how long a leader may wait for the digests of a learner before it promotes it. */
+    public static long promotionNanos(Scenario scenario) {
+        return PROMOTION_INTERVALS
+                * Objects.requireNonNullElse(scenario.replica().digestNanos(), 0L);
+    }
+
+    /** Whether a replica has a wrong state that no snapshot corrects, so that the digests need not agree. */
+    public boolean hasLastingDifference() {
+        return current.values().stream()
+                .anyMatch(it -> it.index > 0 && it.kind == Divergence.Kind.STATE && !it.isOfReplay);
+    }
+
     /** Returns the source for a replica that starts. */
     public DigestSource onStarting(int node, DigestSource real, DivergencePolicy policy) {
         onRestored();
@@ -110,8 +123,8 @@ public final class DivergenceOracle {
         }
     }
 
-    /** A leader has appended an entry. Returns whether that may begin the correction of a learner. */
-    public boolean onLed(int leader, LogEntry entry) {
+    /** A leader has appended an entry. Returns the members for which that may begin a correction by a snapshot. */
+    public List<Member> onLed(int leader, LogEntry entry) {
         if (entry.kind() == EntryKind.CONFIGURATION) {
             for (Member voter : ConfigurationCodec.decode(entry.payload()).voters()) {
                 Source source = current.get((int) voter.nodeId());
@@ -126,7 +139,10 @@ public final class DivergenceOracle {
                 }
             }
         }
-        return entry.kind() == EntryKind.NOOP && !reported.isEmpty();
+        return reported.stream()
+                .filter(it -> entry.kind() == EntryKind.NOOP && it.isOfState())
+                .map(Divergence::member)
+                .toList();
     }
 
     /** Makes the running replica of a node differ from its next command on. */

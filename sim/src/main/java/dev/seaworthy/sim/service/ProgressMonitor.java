@@ -92,14 +92,17 @@ final class ProgressMonitor {
                                             >= world.now() - seen.electedNanos())
                     && world.disturbances().healthyNanos(leader) >= world.now() - seen.electedNanos();
             boolean isExact = wasFast && service.isStrict();
+            boolean mayPromote = world.outcomes().owesChange(node)
+                    && !replicas.oracles().committedConfiguration().learners().isEmpty();
             service.pending(
                     Obligation.OUTCOME,
                     List.of(node, world.outcomes().owesSince(node), service.disturbances(node)),
                     null,
                     // A replica notices a timeout at its next heartbeat.
-                    isExact
-                            ? 3 * world.scenario().limits().heartbeatNanos() / 2
-                            : TimeBound.ANSWER.nanos(world.scenario()),
+                    (isExact
+                                    ? 3 * world.scenario().limits().heartbeatNanos() / 2
+                                    : TimeBound.ANSWER.nanos(world.scenario()))
+                            + (mayPromote ? DivergenceOracle.promotionNanos(world.scenario()) : 0),
                     Sentence.node(node),
                     " has applied its whole log, but owes the outcome of ",
                     world.outcomes().oldestPendingRequest(node));

@@ -159,8 +159,9 @@ public final class ProtocolMonitor implements ReplicaObserver {
         oracles.onAppended(node, entry);
         if (owner.triggers().isLeading()) {
             oracles.onLed(node, entry, clock.now());
-            if (owner.service().divergences().onLed(node, entry)) {
+            for (Member differing : owner.service().divergences().onLed(node, entry)) {
                 snapshotSchedule.repairs();
+                conformance.onCorrection(differing, entry.index());
             }
         }
         owner.onAppended(entry);

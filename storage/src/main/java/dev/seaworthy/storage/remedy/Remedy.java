@@ -153,20 +153,18 @@ public sealed interface Remedy {
         }
     }
 
-    /** Move a group off one of its hosts and back, so that the host gets the data of the others. */
-    record ReplaceReplica(long groupId, long nodeId, List<Long> hosts) implements Remedy {
+    /** Give a host a new replica of a group, with the data of the others. */
+    record ReplaceReplica(long groupId, long nodeId) implements Remedy {
         @Override
         public List<List<String>> commands() {
-            return Stream.of(hosts.stream().filter(it -> it != nodeId).toList(), hosts)
-                    .map(it -> List.of("group", "move", Long.toString(groupId), "--hosts", joined(it)))
-                    .toList();
+            String host = Long.toString(nodeId);
+            return List.of(List.of("member", "replace", host, "--with", host, "--group", Long.toString(groupId)));
         }
 
         @Override
         public String text() {
             return "If the other replicas are intact, start this host, and run "
-                    + quoted(commands().get(0)) + ". When that move has ended, run "
-                    + quoted(commands().get(1));
+                    + quoted(commands().get(0));
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * The storage of a replica, on threads of its own. Implements both of the engine's storage ports with a
@@ -227,6 +228,12 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
     @Override
     public void read(SnapshotMeta snapshot, long offset, int bytes) {
         threads.request(() -> snapshots.read(snapshot, offset, bytes));
+    }
+
+    @Override
+    public boolean scrub(SnapshotMeta snapshot, long offset, int bytes, Consumer<Boolean> listener) {
+        threads.request(() -> snapshots.scrub(snapshot, offset, bytes, listener));
+        return true;
     }
 
     @Override

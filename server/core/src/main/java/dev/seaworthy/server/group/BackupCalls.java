@@ -106,8 +106,7 @@ public final class BackupCalls {
     public void capture(long groupId, boolean allowStale, Consumer<GroupReply<Captured>> done) {
         host.recovery().readBarrier(groupId, outcome -> {
             boolean runs = host.recovery().lastApplied(groupId).isPresent();
-            boolean hasOnlyFiles =
-                    position(groupId).isEmpty() && originOf(groupId).source() != GroupRecovery.Source.REPLICA;
+            boolean hasOnlyFiles = originOf(groupId).source() != GroupRecovery.Source.REPLICA;
             if (!runs && !(allowStale && hasOnlyFiles)) {
                 done.accept(unavailable(groupId));
             } else if (outcome instanceof ReadOutcome.Failed failed && !allowStale) {
@@ -131,12 +130,13 @@ public final class BackupCalls {
     private Captured withoutState(long groupId) {
         Member replica = new Member(
                 position(GroupCatalog.GROUP_ID).orElseThrow().member().nodeId(), Math.max(1, storedReplicaId(groupId)));
-        ReplicaPosition empty = new ReplicaPosition(replica, EntryId.ZERO, true, Configuration.NONE);
+        ReplicaPosition position =
+                position(groupId).orElse(new ReplicaPosition(replica, EntryId.ZERO, true, Configuration.NONE));
         backups++;
         return new Captured(
-                GroupBackup.of(clusterId, groupId, empty, EntryId.ZERO, /* stale= */ true),
+                GroupBackup.of(clusterId, groupId, position, EntryId.ZERO, /* stale= */ true),
                 GroupBackup.Content.NONE,
-                empty,
+                position,
                 originOf(groupId),
                 () -> backups--);
     }

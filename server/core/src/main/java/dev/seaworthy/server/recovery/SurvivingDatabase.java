@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Verifies the copy of a database, brings it to the end of a log, and repairs it. The calls are {@link #verify},
@@ -241,14 +240,14 @@ public final class SurvivingDatabase implements AutoCloseable {
     private boolean salvage() throws IOException {
         closeDatabase();
         files.allocate(files.incoming(), List.of());
-        AtomicBoolean isSupported = new AtomicBoolean();
+        boolean[] isSupported = {false};
         try {
             files.reserveCopy(files.incoming(), /* mayFillDisk= */ false);
-            call(() -> isSupported.set(factory.salvage(files.current(), files.incoming(), losses::add)));
+            call(() -> isSupported[0] = factory.salvage(files.current(), files.incoming(), losses::add));
         } finally {
             files.release(files.incoming());
         }
-        if (!isSupported.get()) {
+        if (!isSupported[0]) {
             files.delete(files.incoming());
             return false;
         }

@@ -54,6 +54,17 @@ final class FlowOracle {
         members.forEach(member -> member.onHostContact(contactNanos.applyAsLong(member.member)));
     }
 
+    void onCorrection(Member member, long index) {
+        if (of(member) != null
+                && process.ghost
+                        .electorate(process.node)
+                        .configuration()
+                        .learners()
+                        .contains(member)) {
+            of(member).correctionIndex = index;
+        }
+    }
+
     void decided(Effect effect) {
         if (effect instanceof Effect.SendEntries send) {
             MemberFlowOracle member = of(send.header().to());

@@ -46,6 +46,9 @@ final class MemberFlowOracle {
 
     private long repeatsSinceNanos;
 
+    /** The entry that it may have to get through a snapshot, because its state differs; 0 if there is none. */
+    long correctionIndex;
+
     MemberFlowOracle(ProcessGhostState process, Member member) {
         this.process = process;
         this.member = member;
@@ -154,7 +157,7 @@ final class MemberFlowOracle {
 
     void onSend(Effect.SendChunk send) {
         long covered = send.header().snapshot().last().index();
-        if (covered <= acknowledgedIndex || streams && sentIndex >= process.baseIndex()) {
+        if (covered <= acknowledgedIndex || streams && sentIndex >= process.baseIndex() && !awaitsCorrection()) {
             report("NEEDLESS_SNAPSHOT", "the snapshot of ", index(covered), ", which it does not need");
         } else if (send.bytes() > limits.chunkBytesMax()) {
             report("CHUNK_TOO_LARGE", send.bytes(), " bytes of a snapshot at once");
@@ -177,9 +180,17 @@ final class MemberFlowOracle {
         long next = Math.max(sentIndex, acknowledgedIndex) + 1;
         if (deadlineNanos > sentNanos + limits.heartbeatNanos()) {
             report("HEARTBEAT_LATE", "no heartbeat when the next one is due");
-        } else if (streams && next <= process.lastIndex() && next > process.baseIndex() && unanswered.isEmpty()) {
+        } else if (streams
+                && !awaitsCorrection()
+                && next <= process.lastIndex()
+                && next > process.baseIndex()
+                && unanswered.isEmpty()) {
             report("WITHHELD", "nothing although it has answered everything and lacks ", index(next));
         }
+    }
+
+    private boolean awaitsCorrection() {
+        return correctionIndex > Math.max(sentIndex, acknowledgedIndex);
     }
 
     private boolean hasCapacity() {

@@ -127,6 +127,13 @@ public final class ProtocolConformanceOracles {
         disabled = true;
     }
 
+    /** A member's state differs. If it is a learner, it may get a snapshot with this entry instead of the log. */
+    public void onCorrection(Member member, long index) {
+        if (flow != null) {
+            flow.onCorrection(member, index);
+        }
+    }
+
     /** The heartbeats of a host of many groups stand in for those of its replicas, up to these times. */
     public void onHostContact(ToLongFunction<Member> contactNanos) {
         if (flow != null) {

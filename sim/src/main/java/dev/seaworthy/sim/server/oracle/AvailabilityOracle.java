@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.ApplicationRequest;
@@ -16,6 +17,7 @@ import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.EnumSet;
@@ -142,13 +144,15 @@ final class AvailabilityOracle {
 
     /** A follower fetches a result chunk by chunk, and a slow leader stays if it answers within a heartbeat. */
     private long chunksNanos(CallRecord<?> call) {
-        if (!isForwarded(call) || cluster.service().leaderDelayNanos() == 0) {
+        boolean isSlow = cluster.service().leaderDelayNanos() > 0
+                || cluster.faults().lastActiveNanos(FaultKind.BANDWIDTH) >= call.arrivedNanos;
+        if (!isForwarded(call) || !isSlow) {
             return 0;
         }
         long resultBytes = log.after(call.committedIndex).stream()
                 .filter(it -> it.reply() != null
                         && (call.done() == null || call.done().index() == it.index()))
-                .mapToLong(it -> it.reply().footprint())
+                .mapToLong(it -> KvCodec.encode(it.reply()).length)
                 .max()
                 .orElse(0);
         return resultBytes

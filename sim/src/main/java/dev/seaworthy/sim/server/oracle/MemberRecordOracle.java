@@ -8,6 +8,7 @@ import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import dev.seaworthy.sim.service.DivergenceOracle;
 import java.util.Arrays;
 import java.util.List;
 
@@ -62,13 +63,17 @@ record MemberRecordOracle(ClusterFacts cluster, CommittedLog log) {
                     && (!isNamed
                             || record.toVote()
                                     && cluster.configuration().learners().contains(record.member()))) {
+                boolean mustStay = isNamed && cluster.service().divergences().hasLastingDifference();
                 // An attempt from before the member served may have to time out first.
                 cluster.service()
                         .pending(
                                 isNamed ? Obligation.PROMOTION : Obligation.ANNOUNCEMENT,
                                 Arrays.asList(node, record, relayLimitNanos),
-                                cluster.service().excuse(node, cluster.now()),
-                                cluster.spec().limits().calls().timeoutNanos(),
+                                mustStay
+                                        ? "the states differ"
+                                        : cluster.service().excuse(node, cluster.now()),
+                                cluster.spec().limits().calls().timeoutNanos()
+                                        + (isNamed ? DivergenceOracle.promotionNanos(cluster.scenario()) : 0),
                                 node(node),
                                 isNamed ? " has caught up, but is a learner" : " does not record its name");
             } else if (cluster.isMember(node)) {
