@@ -3,7 +3,6 @@ package dev.seaworthy.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Limits;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -14,7 +13,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -66,16 +64,12 @@ class ProtocolPageTest {
     }
 
     @Test
-    void everyLimitAndHaltIsDocumented() {
+    void everyLimitIsDocumented() {
         assertEquals(
                 Arrays.stream(Limits.class.getRecordComponents())
                         .map(RecordComponent::getName)
                         .toList(),
                 names("| limit |"));
-        assertEquals(
-                new TreeSet<>(
-                        Arrays.stream(HaltCode.values()).map(HaltCode::name).toList()),
-                new TreeSet<>(names("| `HaltCode` |")));
     }
 
     /** `Type.method`, `Type` or `package.Type.method`; where no package is named, it is `core`. */

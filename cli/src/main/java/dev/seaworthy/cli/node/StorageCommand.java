@@ -67,8 +67,8 @@ public final class StorageCommand implements Runnable {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description =
-                    "The same, but also read and verify every snapshot, the compacted entries, and the databases of typed services.")
+            description = "The same, but also read and verify every snapshot, the compacted entries,"
+                    + " and the databases of typed services.")
     int verify(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(names = "--group", paramLabel = "ID", description = ONE_GROUP) Long groupId,

@@ -117,12 +117,9 @@ public final class Replica {
         leadership = new LeadershipEvents(core);
         core.reportProbesTo(ports.observer()::onProbe);
         CatchUpReads catchUp = new CatchUpReads(ports, outbox, core, logReads);
-        changes = new RequestedChanges(
-                core,
-                ports.observer(),
-                waiting.changes(),
-                new RequestedChanges.States(
-                        conditions, applier.external(), ReplicaExtension.find(extensions, PromotionCheck.class)));
+        RequestedChanges.States states = new RequestedChanges.States(
+                conditions, applier.external(), ReplicaExtension.find(extensions, PromotionCheck.class));
+        changes = new RequestedChanges(core, ports.observer(), waiting.changes(), states);
         parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
         applyLoop = new ApplyLoop(options, ports, core, parts);

@@ -278,6 +278,10 @@ public final class DurableNode {
         StateDisk.State left = disk.state();
         if (!disk.installSteps().isEmpty()) {
             host.trace("stops while it installs a checkpoint");
+            if (damage().isAbandoned(host.id()) && instance != null) {
+                // The replacement of a damaged database may be older than that, if the log has the rest.
+                syncedIndex = Math.min(syncedIndex, instance.index());
+            }
             // Most steps only sync a file. The last three surround the renames.
             List<StateDisk.State> steps = disk.installSteps();
             left = draws.oneOf(draws.percent(70) ? steps.subList(Math.max(0, steps.size() - 3), steps.size()) : steps);

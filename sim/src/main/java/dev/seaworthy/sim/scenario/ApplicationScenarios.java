@@ -157,7 +157,7 @@ public final class ApplicationScenarios {
                     new Trigger(TriggerEvent.DATABASE_WRITING, 0, dice.between(1, 60), 0),
                     FaultKind.DAMAGED_BLOCK,
                     null,
-                    1);
+                    SilentFaults.SHORTEST_NANOS);
         }
     }
 

@@ -16,7 +16,7 @@ final class SilentFaults {
     private static final int ROLLBACK_PERCENT = 20;
     private static final int DAMAGING_PERCENT = 50;
     private static final int SPLIT_BRAIN_PERCENT = 20;
-    private static final long SHORTEST_NANOS = 100_000;
+    static final long SHORTEST_NANOS = 100_000;
 
     private final DrawSequence draws;
     private final long timeoutNanos;

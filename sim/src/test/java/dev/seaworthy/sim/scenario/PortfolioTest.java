@@ -190,6 +190,12 @@ class PortfolioTest {
         for (long seed = 1; seed <= 1_000; seed++) {
             ScenarioGenerator.generate(seed, Portfolio.DEFAULT).faults().forEach(fault -> missing.remove(fault.kind()));
         }
+        assertEquals(EnumSet.of(FaultKind.SPLIT_BRAIN), missing, "the faults that only hosts suffer");
+        for (long seed = 1; seed <= 100; seed++) {
+            ScenarioGenerator.generate(seed, of(Profile.GROUPS))
+                    .faults()
+                    .forEach(fault -> missing.remove(fault.kind()));
+        }
         assertEquals(EnumSet.noneOf(FaultKind.class), missing);
     }
 }

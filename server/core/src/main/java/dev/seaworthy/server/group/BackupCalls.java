@@ -23,6 +23,7 @@ import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.recovery.GroupBackup;
 import java.nio.file.Path;
@@ -298,7 +299,9 @@ public final class BackupCalls {
 
         @Override
         public void onFailure(Throwable cause) {
-            if (captured.head().stale() && cause instanceof DamagedCheckpointException) {
+            boolean isDamaged = cause instanceof DamagedCheckpointException
+                    || DataCorruption.in(cause).isPresent();
+            if (captured.head().stale() && isDamaged) {
                 // Without a quorum, the database gets no commands. The log may rebuild it, or a restore salvage it.
                 checkpoints.remove(this);
                 done.accept(new GroupReply.Done<>(new Captured(
@@ -309,7 +312,11 @@ public final class BackupCalls {
                         captured.release())));
                 return;
             }
-            fail(refused("the checkpoint of group " + groupId + " has failed: " + cause));
+            // A replica that has given up its database lets the caller go on to another host.
+            fail(
+                    host.recovery().lastApplied(groupId).isEmpty()
+                            ? unavailable(groupId)
+                            : refused("the checkpoint of group " + groupId + " has failed: " + cause));
         }
 
         void fail(GroupReply<Captured> failure) {

@@ -105,8 +105,8 @@ public final class DurableMeters {
             @Override
             public void onRepaired(Path setAside) {
                 LOG.warn(
-                        "{} serves again with the database of its leader. Check the disk. The damaged database is in {},"
-                                + " and may be deleted",
+                        "{} serves again with the database of its leader. Check the disk. The damaged database is in"
+                                + " {}, and may be deleted",
                         subject,
                         setAside);
             }

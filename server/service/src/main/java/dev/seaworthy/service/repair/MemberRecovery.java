@@ -99,7 +99,8 @@ public record MemberRecovery(
                         "Of several survivors, use the one whose log ends in the highest term and,"
                                 + " among those, with the highest entry. 'seaworthy storage inspect "
                                 + data
-                                + "' prints both. If it is damaged, add the directories of the others with --also-read."));
+                                + "' prints both. If it is damaged, add the directories of the others with"
+                                + " --also-read."));
     }
 
     /** Makes the new data, and returns what it holds. The node is still what it was. */

@@ -46,7 +46,8 @@ final class GroupBackupOracle {
             then.run();
             return;
         }
-        HostProcess process = cluster.host(group.oracles.leader()).process;
+        int leader = group.oracles.leader();
+        HostProcess process = cluster.host(leader).process;
         long acknowledged = group.oracles.committedIndex();
         group.onActivity();
         process.execute(thread -> process.port
@@ -59,7 +60,7 @@ final class GroupBackupOracle {
                             if (reply instanceof GroupReply.Done<BackupCalls.Captured> done) {
                                 restore(group, done.value(), acknowledged);
                                 done.value().release().run();
-                            } else {
+                            } else if (!group.service.model.damage().isAbandoned(leader)) {
                                 group.report(BACKUP, "REFUSED", "a cluster at rest gives no backup: ", reply);
                             }
                             cluster.world.after(0, then);

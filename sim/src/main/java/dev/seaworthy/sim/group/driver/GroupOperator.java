@@ -227,6 +227,12 @@ final class GroupOperator {
         procedure.run();
         isSuspended = false;
         unfinished |= wanted.removeIf(node -> cluster.host(node).isFenced);
+        if (wanted.isEmpty()) {
+            // The only survivor was about to be removed.
+            cluster.hosts.stream()
+                    .filter(it -> it.isInService() && !it.isFenced)
+                    .forEach(it -> wanted.add((long) it.id));
+        }
     }
 
     /** Looks at the cluster, and takes the next step of every repair. Returns whether none is needed. */
