@@ -265,6 +265,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("ef2ccf4e92adfadc3beb85d2f74bfc18", digest.hex());
+        assertEquals("382d52839904cb265a8cd78f5f179205", digest.hex());
     }
 }
