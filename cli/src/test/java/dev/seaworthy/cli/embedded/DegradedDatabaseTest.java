@@ -182,6 +182,7 @@ class DegradedDatabaseTest {
             }
 
             assertEquals(1, read(damaged));
+            assertEquals(1, metric(damaged, "durable_damaged"));
             assertEquals(2, damaged.members().join().size());
         }
     }

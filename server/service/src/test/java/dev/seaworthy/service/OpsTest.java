@@ -314,6 +314,8 @@ class OpsTest {
         named.removeIf(name -> name.startsWith("seaworthy_host_"));
         // ServiceStatusTest checks those of a typed service.
         named.removeAll(Set.of("seaworthy_application_has_outcomes", "seaworthy_service_call_failures_total"));
+        // DegradedDatabaseTest checks that of a durable state machine.
+        named.remove("seaworthy_durable_damaged_total");
         TreeSet<String> silent = new TreeSet<>(told);
         silent.removeAll(named);
         assertEquals(Set.of(), silent, "told, and not on the page");

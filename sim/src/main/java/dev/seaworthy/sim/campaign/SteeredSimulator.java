@@ -47,7 +47,7 @@ public final class SteeredSimulator implements Simulator {
     /** Of the portfolio, only the hazards count. */
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
-        return ScenarioGenerator.generate(seed, new Portfolio(0, null, portfolio.hazards(), recipe(seed)));
+        return new RaftSimulator().scenario(seed, new Portfolio(0, null, portfolio.hazards(), recipe(seed)));
     }
 
     /** The recipe of a seed, which is chosen at the first call. */

@@ -145,7 +145,10 @@ public final class GroupServiceOracle implements ReplicaSet {
                 : model.excuseOfCall(node, arrivedNanos);
         long fullNanos = world.faults().diskFullNanos();
         if (excuse == null
+                && reply instanceof GroupReply.Failed<?> failed
+                && failed.message().contains("disk is full")
                 && fullNanos >= 0
+                && fullNanos < arrivedNanos
                 && arrivedNanos < fullNanos + cluster.spec.storage().pollNanos() + world.timeoutNanos()) {
             // A host notices free space at its next poll. Its last notice is valid for a timeout, if the next is lost.
             excuse = "a disk was full a moment ago";

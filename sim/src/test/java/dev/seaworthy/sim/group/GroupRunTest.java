@@ -55,8 +55,8 @@ class GroupRunTest {
 
         assertEquals(List.of(), result.findings());
         assertEquals(List.of(), result.totals().probesNeverHit());
-        // There are 29 kinds of faults, and partitions are counted under two names.
-        assertEquals(Kind.values().length + 30, result.totals().faults().size());
+        // There are 31 kinds of faults, and partitions are counted under two names.
+        assertEquals(Kind.values().length + 32, result.totals().faults().size());
     }
 
     @Tag("slow")

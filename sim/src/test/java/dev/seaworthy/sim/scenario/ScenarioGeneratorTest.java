@@ -204,7 +204,8 @@ class ScenarioGeneratorTest {
                     .filter(it -> it.trigger() != null)
                     .forEach(it -> triggers.add(it.trigger().event()));
         }
-        assertEquals(EnumSet.allOf(FaultKind.class), kinds);
+        // Only hosts suffer that.
+        assertEquals(EnumSet.complementOf(EnumSet.of(FaultKind.SPLIT_BRAIN)), kinds);
         assertEquals(EnumSet.complementOf(EnumSet.of(PartitionShape.LINKS)), shapes);
         assertEquals(EnumSet.allOf(TriggerEvent.class), triggers);
         assertEquals(EnumSet.allOf(ActionKind.class), actions);
