@@ -18,8 +18,11 @@ import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
 import dev.seaworthy.typed.Sandbox.Calls;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -138,6 +141,29 @@ class OnDiskTest {
                 .isPresent());
         assertTrue(DataCorruption.in(assertThrows(StoreException.class, this::scrub))
                 .isPresent());
+    }
+
+    /** LevelDB does not verify the index of a table, and would look for rows in the wrong block. */
+    @Test
+    void damagedIndexOfATableIsFoundByTheScrubAndTheNextStart() throws Exception {
+        box.command(tx -> IntStream.range(100, 200).forEach(i -> tx.put(TEXTS, "key" + i, "x".repeat(200))));
+        box.query(tx -> {});
+        database.close();
+        open();
+        Path table = Directories.files(home, it -> it.toString().endsWith(".sst")).stream()
+                .max(Comparator.comparingLong(it -> it.toFile().length()))
+                .orElseThrow();
+        try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+            file.seek(Files.readString(table, StandardCharsets.ISO_8859_1).lastIndexOf("texts"));
+            file.write('p');
+        }
+
+        assertTrue(DataCorruption.in(assertThrows(StoreException.class, this::scrub))
+                .isPresent());
+        database.close();
+        assertTrue(DataCorruption.in(assertThrows(StoreException.class, this::open))
+                .isPresent());
+        database = box.open(home.resolve("second"));
     }
 
     @Test

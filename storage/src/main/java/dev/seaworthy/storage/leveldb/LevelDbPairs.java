@@ -1,8 +1,10 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.records.RecordChecksum;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -101,7 +103,7 @@ public final class LevelDbPairs {
         long footerAt = bytes - FOOTER_BYTES;
         try (RandomFile table = RandomFile.forReading(file)) {
             ByteBuffer footer = ByteBuffer.wrap(table.readFully(footerAt, FOOTER_BYTES));
-            if (Long.reverseBytes(footer.getLong(FOOTER_BYTES - Long.BYTES)) != MAGIC) {
+            if (!hasMagic(footer)) {
                 throw new IllegalArgumentException("another magic number");
             }
             Block metadata = Block.read(footer);
@@ -116,6 +118,48 @@ public final class LevelDbPairs {
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new DamagedStoreException(file, footerAt, "the footer cannot be read", null);
         }
+    }
+
+    /**
+     * Verifies the index block of each table of an open store. LevelDB's library never does, and with a damaged one it
+     * looks for keys in the wrong block. A table that is being written has no footer yet, and is skipped.
+     *
+     * @throws DamagedStoreException for the first that is wrong
+     */
+    public static void verifyIndexes(Path store) throws IOException {
+        for (Path file : Folders.list(store)) {
+            if (file.getFileName().toString().endsWith(".sst")) {
+                try (RandomFile table = RandomFile.forReading(file)) {
+                    verifyIndex(file, table);
+                } catch (IOException e) {
+                    // A compaction may have deleted it, or have cut off the unused end of a new one.
+                    if (Files.exists(file) && !(e instanceof EOFException)) {
+                        throw e;
+                    }
+                }
+            }
+        }
+    }
+
+    private static void verifyIndex(Path file, RandomFile table) throws IOException {
+        long footerAt = table.size() - FOOTER_BYTES;
+        ByteBuffer footer = footerAt < 0 ? null : ByteBuffer.wrap(table.readFully(footerAt, FOOTER_BYTES));
+        if (footer == null || !hasMagic(footer)) {
+            return;
+        }
+        try {
+            Block unusedMetadata = Block.read(footer);
+            Block index = Block.read(footer);
+            if (readSound(table, index) == null) {
+                throw new DamagedStoreException(file, index.offset(), "the index block has a wrong checksum", null);
+            }
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            throw new DamagedStoreException(file, footerAt, "the footer cannot be read", null);
+        }
+    }
+
+    private static boolean hasMagic(ByteBuffer footer) {
+        return Long.reverseBytes(footer.getLong(FOOTER_BYTES - Long.BYTES)) == MAGIC;
     }
 
     private static void visitLog(Path file, int cutAt, Visitor visitor) throws IOException {

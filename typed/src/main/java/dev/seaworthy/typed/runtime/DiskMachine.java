@@ -134,7 +134,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
     }
 
     @Override
-    public Optional<byte[]> scrub(byte[] position) {
+    public Optional<byte[]> scrub(byte[] position) throws IOException {
         return database.scrub(position);
     }
 

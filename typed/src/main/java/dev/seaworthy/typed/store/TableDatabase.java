@@ -8,6 +8,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.leveldb.LevelDbPairs;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,12 +34,16 @@ public final class TableDatabase {
     /** Written only with this object's lock. */
     private final LevelDbStore store;
 
+    private final Path folder;
     private final WriteBufferBudget budget;
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
 
-    private TableDatabase(LevelDbStore store, WriteBufferBudget budget) {
-        this.store = store;
+    private TableDatabase(Path folder, WriteBufferBudget budget) {
+        this.folder = folder;
+        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
+        // refuses a database that ends before its log begins.
+        store = LevelDbStore.openCutting(folder, OPTIONS);
         this.budget = budget;
     }
 
@@ -48,10 +53,9 @@ public final class TableDatabase {
         if (Files.notExists(folder) || Directories.isEmpty(folder)) {
             create(folder);
         }
-        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
-        // refuses a database that ends before its log begins.
-        TableDatabase database = new TableDatabase(LevelDbStore.openCutting(folder, OPTIONS), budget);
+        TableDatabase database = new TableDatabase(folder, budget);
         try {
+            LevelDbPairs.verifyIndexes(folder);
             Checkpoints.importInto(database, directory);
             return database;
         } catch (IOException | RuntimeException e) {
@@ -130,7 +134,10 @@ public final class TableDatabase {
     }
 
     /** Reads a page from a key on, and returns the key after it; empty at the end. Begins with an empty key. */
-    public Optional<byte[]> scrub(byte[] from) {
+    public Optional<byte[]> scrub(byte[] from) throws IOException {
+        if (from.length == 0) {
+            LevelDbPairs.verifyIndexes(folder);
+        }
         try (LevelDbSnapshot view = snapshot()) {
             List<Map.Entry<byte[], byte[]>> page =
                     view.from(from.length == 0 ? State.HEADER_KEY : from, SCRUBBED_ROWS_MAX);
