@@ -188,18 +188,28 @@ class ApplicationToolsTest {
     }
 
     @Test
-    void lostDatabaseIsNeitherStartedNorRecovered() throws Exception {
+    void lostDatabaseIsNotStartedAndIsRecoveredOnlyFromACompleteLog() throws Exception {
         try (RaftServer server = start("data", true)) {
             propose(server, "add");
             server.takeSnapshot().join();
         }
         Directories.delete(home.resolve("data/state"));
 
-        assertTrue(recover(DURABLE).expect(2).err().contains("another survivor"));
-        assertFalse(Files.exists(home.resolve("data-recovered.state")));
         String refusal = assertThrows(IllegalArgumentException.class, () -> start("data", true))
                 .getMessage();
         assertTrue(refusal.contains("replace this member"), refusal);
+
+        recover(DURABLE).expect(0);
+        try (RaftServer server = start("data", true)) {
+            assertEquals(2, propose(server, "add"));
+        }
+
+        // The log of the recovered cluster begins after the first command.
+        Directories.delete(home.resolve("data/state"));
+        Directories.delete(home.resolve("data-before-recovery"));
+        Files.delete(home.resolve("config-before-recovery"));
+        assertTrue(recover(DURABLE).expect(2).err().contains("another survivor"));
+        assertFalse(Files.exists(home.resolve("data-recovered.state")));
     }
 
     @Test
