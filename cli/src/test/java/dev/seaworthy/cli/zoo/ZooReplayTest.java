@@ -96,7 +96,7 @@ class ZooReplayTest {
         Path file = copy("read-without-quorum");
         Files.writeString(file, Files.readString(file).replace("\"culprit\": \"", "\"culprit\": \"other "));
 
-        assertTrue(zoo("--record", "--from", "300", "--seeds", "60")
+        assertTrue(zoo("--record", "--from", "350", "--seeds", "60")
                 .expect(0)
                 .out()
                 .contains("1 of 1 bug found."));
