@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.durable;
 
+import dev.seaworthy.engine.machine.DataCorruption;
+
 /** A member's own checkpoint has failed its verification. */
 public final class DamagedCheckpointException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -11,5 +13,11 @@ public final class DamagedCheckpointException extends Exception {
 
     DamagedCheckpointException(Exception cause) {
         super("verifyCheckpoint has thrown " + cause + ". If the database is damaged, replace this replica", cause);
+    }
+
+    /** Whether a checkpoint has failed because of damage, whether in its verification or while it was written. */
+    public static boolean indicatesDamage(Throwable failure) {
+        return failure instanceof DamagedCheckpointException
+                || DataCorruption.in(failure).isPresent();
     }
 }

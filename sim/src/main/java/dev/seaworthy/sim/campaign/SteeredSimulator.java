@@ -10,7 +10,6 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Recipe;
 import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

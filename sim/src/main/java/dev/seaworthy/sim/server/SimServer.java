@@ -228,6 +228,8 @@ public final class SimServer {
         boolean waits =
                 world.scenario().seed() % 4 == 0 || world.scenario().expect() != null || usage.remembered() == 0;
         return (waits ? usage : new RecordDraft<>(usage).set("remembered", 0).build()).isIdle()
+                && core.waitingProposals() == 0
+                && core.waitingReads() == 0
                 && watches.isIdle()
                 && !hasCheckpoint();
     }

@@ -23,7 +23,6 @@ import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.recovery.GroupBackup;
 import java.nio.file.Path;
@@ -299,9 +298,7 @@ public final class BackupCalls {
 
         @Override
         public void onFailure(Throwable cause) {
-            boolean isDamaged = cause instanceof DamagedCheckpointException
-                    || DataCorruption.in(cause).isPresent();
-            if (captured.head().stale() && isDamaged) {
+            if (captured.head().stale() && DamagedCheckpointException.indicatesDamage(cause)) {
                 // Without a quorum, the database gets no commands. The log may rebuild it, or a restore salvage it.
                 checkpoints.remove(this);
                 done.accept(new GroupReply.Done<>(new Captured(

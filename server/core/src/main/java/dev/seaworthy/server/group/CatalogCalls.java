@@ -70,17 +70,14 @@ public final class CatalogCalls {
         withPlacement(groupId, done, (placement, hosts) -> {
             List<Long> nodeIds = new ArrayList<>(placement.hosts());
             nodeIds.removeAll(placement.lostHosts(hosts));
+            boolean isAddedAMember = nodeIds.contains(addedId);
             nodeIds.remove(Long.valueOf(removedId));
             String members = " member of group " + groupId + ", whose members are " + placement.hosts();
             if (removedId != 0 && !placement.hosts().contains(removedId)) {
                 done.accept(refused("node " + removedId + " is not a" + members));
-            } else if (removedId != 0
-                    && removedId == addedId
-                    && !placement.lostHosts(hosts).contains(addedId)) {
-                done.accept(refused("one move would keep the replica on node " + addedId
-                        + ": remove it, and add the node again when that move has ended"));
-            } else if (nodeIds.contains(addedId)) {
-                done.accept(refused("node " + addedId + " is already a" + members));
+            } else if (isAddedAMember) {
+                done.accept(refused("node " + addedId + " is already a" + members
+                        + ". To replace its replica, remove it, and add the node again when that move has ended"));
             } else if (addedId == 0 && nodeIds.isEmpty()) {
                 done.accept(refused("group " + groupId + " needs a member: add another one, or delete it"));
             } else {

@@ -62,6 +62,7 @@ record FieldOracle(ClusterFacts cluster, CommittedLog log) {
         return status.replica().self().equals(cluster.member(node))
                 && status.replica().commitIndex() <= cluster.committedIndex()
                 && status.appliedIndex() == cluster.appliedIndex(node)
+                && (status.hasPosition() || cluster.leaderKnownTo(node) == 0)
                 && (status.storeBytes() == log.at(status.appliedIndex()).store().footprint());
     }
 
