@@ -1,7 +1,7 @@
 package dev.seaworthy.sweep;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.sweep.fs.Faults;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class RequiredSyncsTest {
                             ? line
                             : site.method() + (isMissed(site) ? "" : ": line " + site.line() + " is not missed"));
         }
-        assertIterableEquals(listed, found);
+        assertEquals(String.join("\n", listed), String.join("\n", found));
     }
 
     private void findSyncs(Sweep sweep, long seed) throws IOException {

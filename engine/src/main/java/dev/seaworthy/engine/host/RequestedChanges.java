@@ -59,8 +59,12 @@ final class RequestedChanges {
         List<Member> unconfirmed = unconfirmed(nowNanos, next);
         // No member has answered the last of all roll calls, so the core checks everything else, and then refuses.
         long rollCall = unconfirmed.isEmpty() ? next.rollCall() : Long.MAX_VALUE;
-        Admission admission = needsHaltingVoter(next.change().target())
-                        || keepsOnlyDamaged(next.change().target())
+        if (needsHaltingVoter(next.change().target())) {
+            // No answer can change that, and waiting would delay the change that replaces this one.
+            refuse(next, Reason.VOTERS_MISSING, "");
+            return true;
+        }
+        Admission admission = keepsOnlyDamaged(next.change().target())
                 ? new Admission(0, Reason.VOTERS_MISSING)
                 : core.onChangeMembership(nowNanos, next.change(), rollCall);
         if (admission.isAccepted()) {

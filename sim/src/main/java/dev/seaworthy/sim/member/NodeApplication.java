@@ -11,6 +11,7 @@ import dev.seaworthy.engine.host.ExternalState;
 import dev.seaworthy.engine.host.ProposalInterceptor;
 import dev.seaworthy.engine.host.ProposalStamper;
 import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.Scrubber;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.ApplicationCode;
@@ -116,6 +117,7 @@ final class NodeApplication implements NodeHost {
                                 || each instanceof ApplyListener
                                 || each instanceof ProposalStamper
                                 || each instanceof ProposalInterceptor
+                                || each instanceof Scrubber
                         ? each
                         : new StoppableExtension(each, driver::isStopped))
                 .toList();
