@@ -195,11 +195,13 @@ final class DigestJudge {
             return from != null;
         }
         Finding finding = findings.get(learner);
+        boolean isUnopposed =
+                waitedNanos >= PATIENCE_INTERVALS * intervalNanos && from.comparedIndex >= index && !from.isOpposed;
         if (finding != null && finding.process() == from.process && finding.disqualifies()) {
-            return false;
+            // Only a majority withdraws a finding, and the voters may have none.
+            return isUnopposed && isReplaced(from, finding) && from.comparedIndex >= from.restoredIndex;
         }
-        return from.verifiedIndex >= index
-                || waitedNanos >= PATIENCE_INTERVALS * intervalNanos && from.comparedIndex >= index && !from.isOpposed;
+        return from.verifiedIndex >= index || isUnopposed;
     }
 
     /** The learners whose states differ, and that have not been given a snapshot for that. */
@@ -305,12 +307,16 @@ final class DigestJudge {
         }
         boolean coversFinding =
                 kind == Kind.STATE || window.firstIndex() <= known.divergence().lastIndex();
-        boolean isReplaced = kind == Kind.STATE
-                && !known.halts()
-                && from.restoredIndex > known.divergence().lastIndex();
-        if (known.process() != from.process || isReplaced || !known.hasMajority() && coversFinding) {
+        if (known.process() != from.process || isReplaced(from, known) || !known.hasMajority() && coversFinding) {
             findings.remove(from.member);
         }
+    }
+
+    /** Whether a snapshot has replaced the state that a finding is about. */
+    private static boolean isReplaced(Reporter from, Finding finding) {
+        return finding.divergence().isOfState()
+                && !finding.halts()
+                && from.restoredIndex > finding.divergence().lastIndex();
     }
 
     private void onDiffers(Sample sample, Kind kind, Verdict verdict) {
