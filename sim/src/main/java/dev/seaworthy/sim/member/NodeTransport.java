@@ -169,6 +169,9 @@ final class NodeTransport implements Transport {
         world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
         if (copies == 0) {
             cluster.service.onFrameLost(node, to);
+            if (ServiceFrame.is(frame) && !ServiceFrame.isForExtension(frame)) {
+                cluster.service.forwardingLosses.add(world.now(), node, to);
+            }
         }
         if (copies == 0 && outgoing.aboutRead()) {
             // Unlike an entry, a read times out after an election timeout, which a few losses in a row use up.

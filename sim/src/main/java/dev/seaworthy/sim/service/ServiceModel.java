@@ -92,6 +92,8 @@ public final class ServiceModel {
     /** By node, when a frame from the leader was last lost. */
     private final long[] lostNanos;
 
+    public final ForwardingLosses forwardingLosses = new ForwardingLosses();
+
     /** Since when that holds for a majority. */
     private long sinceNanos = NEVER;
 

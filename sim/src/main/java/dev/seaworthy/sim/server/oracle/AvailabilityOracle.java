@@ -116,10 +116,19 @@ final class AvailabilityOracle {
     }
 
     private long boundNanos(CallRecord<?> call) {
-        return cluster.service().callNanos()
+        return Math.max(cluster.service().callNanos(), attemptsNanos(call))
                 + capabilityWaitNanos(call)
                 + chunksNanos(call)
                 + MEANS_MAX * ownWorkNanos(call.request());
+    }
+
+    /** No bound holds for every sequence of random losses, but each loss may cost only one more attempt. */
+    private long attemptsNanos(CallRecord<?> call) {
+        int losses = isForwarded(call)
+                ? cluster.service().forwardingLosses.countSince(call.arrivedNanos, call.node, call.leader)
+                : 0;
+        return TimeBound.CALL.nanos(cluster.scenario())
+                + losses * cluster.spec().limits().forwarding().resendNanos();
     }
 
     private static boolean isForwarded(CallRecord<?> call) {
