@@ -119,6 +119,7 @@ final class AvailabilityOracle {
         return Math.max(cluster.service().callNanos(), attemptsNanos(call))
                 + capabilityWaitNanos(call)
                 + chunksNanos(call)
+                + earlierCheckpointsNanos(call)
                 + MEANS_MAX * ownWorkNanos(call.request());
     }
 
@@ -129,6 +130,13 @@ final class AvailabilityOracle {
                 : 0;
         return TimeBound.CALL.nanos(cluster.scenario())
                 + losses * cluster.spec().limits().forwarding().resendNanos();
+    }
+
+    /** Checkpoints are written one at a time, also those of calls that have ended. None takes an election timeout. */
+    private long earlierCheckpointsNanos(CallRecord<?> call) {
+        return cluster.spec().hasDurableApplication()
+                ? call.backupsAhead * cluster.scenario().limits().electionTimeoutMinNanos()
+                : 0;
     }
 
     private static boolean isForwarded(CallRecord<?> call) {

@@ -93,6 +93,9 @@ public final class CallRecord<R> {
     /** Whether a queue or a budget of its member may have been exhausted while it was open. */
     boolean metLimit;
 
+    /** For a backup, how many others had begun or arrived before it, and had not released their checkpoints. */
+    long backupsAhead;
+
     /** Whether a disk was full during the call. */
     boolean metFullDisk;
 

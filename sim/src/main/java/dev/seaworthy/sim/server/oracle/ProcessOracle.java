@@ -77,6 +77,12 @@ public final class ProcessOracle {
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
         call.earlierQueries = lastQuery;
+        if (call.request() instanceof MaintenanceRequest.Capture) {
+            call.backupsAhead = cluster.usage(call.node).backups()
+                    + Stream.concat(open.stream(), arrived.stream())
+                            .filter(it -> it.request() instanceof MaintenanceRequest.Capture)
+                            .count();
+        }
         arrived.add(call);
         noteLimits();
         if (!call.call.relayed()) {
