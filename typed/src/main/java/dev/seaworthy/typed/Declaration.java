@@ -1,7 +1,7 @@
 package dev.seaworthy.typed;
 
-/** A table or a topic of a service. Immutable. */
-public sealed interface Declaration permits Table, Topic {
+/** A table, an index or a topic of a service. Immutable. */
+public sealed interface Declaration permits Table, Index, Topic {
     /** Its name in the stored state: 1 to 64 ASCII letters, digits, hyphens or underscores. */
     String name();
 

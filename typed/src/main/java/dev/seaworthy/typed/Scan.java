@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A range of a table, as it was at the call of {@link Transaction#scan}; the rules may change the table meanwhile. Each
- * bound narrows the range, whatever the direction. Streams read only the rows that they need, and need not be closed.
- * Immutable, and valid as long as its transaction.
+ * A range of a table, as it was at the call of {@link Transaction#scan(Table)}; the rules may change the table
+ * meanwhile. Each bound narrows the range, whatever the direction. Streams read only the rows that they need, and need
+ * not be closed. Immutable, and valid as long as its transaction.
  */
 public interface Scan<K, V> {
     /** The keys from this one on. */

@@ -55,7 +55,7 @@ public final class Service<S> {
      *
      * @param rules creates the rules for one call, on any thread, and must not use the transaction yet. They must be
      *     deterministic, and keep all state in tables
-     * @param others the tables and topics that are not in static fields of the rules or the interface
+     * @param others the tables, indexes and topics that are not in static fields of the rules or the interface
      * @throws IllegalArgumentException if a method, type, field or name is not supported; the message names it
      */
     public static <S> Service<S> of(Class<S> type, Function<Transaction, ? extends S> rules, Declaration... others) {
@@ -100,5 +100,23 @@ public final class Service<S> {
             throw new IllegalArgumentException("the timeout of a call must be positive, not " + timeout);
         }
         return new Service<>(type, definition.withCallTimeout(timeout), budget);
+    }
+
+    /**
+     * The same service with other limits for {@linkplain ServiceClient#withKey idempotency keys}. By default, a key is
+     * retained for a day, and all keys of a group take at most 64 MiB in memory, or 16 GiB on disk. While they exceed
+     * that, commands with a new key are refused.
+     *
+     * @param time by the leader's wall clock, from 1 ms to 100 years. It applies to the keys that are stored afterwards
+     * @param bytesMax a key counts as its reply, twice its own length, and about 200 bytes
+     * @throws IllegalArgumentException if the time is out of range, or the size is not positive
+     */
+    public Service<S> withKeyRetention(Duration time, long bytesMax) {
+        if (time.compareTo(Duration.ofMillis(1)) < 0 || time.toDays() > 36_500 || bytesMax < 1) {
+            throw new IllegalArgumentException(
+                    "idempotency keys need a retention of 1 ms to 100 years and a positive size, not " + time + " and "
+                            + bytesMax);
+        }
+        return new Service<>(type, definition.withKeyRetention(time, bytesMax), budget);
     }
 }

@@ -47,7 +47,8 @@ public final class ServiceClient<S> {
                         Objects.requireNonNull(handle, "handle"),
                         new AtomicLong(),
                         Request.ANY_TERM,
-                        false));
+                        false,
+                        null));
     }
 
     /**
@@ -89,7 +90,8 @@ public final class ServiceClient<S> {
      */
     public ServiceClient<S> nearest() {
         return new ServiceClient<>(
-                type, new Caller(caller.contract(), caller.handle(), caller.position(), caller.term(), true));
+                type,
+                new Caller(caller.contract(), caller.handle(), caller.position(), caller.term(), true, caller.key()));
     }
 
     /**
@@ -104,7 +106,39 @@ public final class ServiceClient<S> {
             throw new IllegalArgumentException("terms begin at 1, not at " + term);
         }
         return new ServiceClient<>(
-                type, new Caller(caller.contract(), caller.handle(), caller.position(), term, caller.readsNearest()));
+                type,
+                new Caller(
+                        caller.contract(),
+                        caller.handle(),
+                        caller.position(),
+                        term,
+                        caller.readsNearest(),
+                        caller.key()));
+    }
+
+    /**
+     * A view for one command that may be repeated, also by another process. The first call with this key runs the
+     * rules. A later one gets the same result or business error without running them, for as long as the key is
+     * {@linkplain Service#withKeyRetention retained}. One with another method or other arguments is {@code REFUSED}.
+     * Queries ignore the key.
+     *
+     * @param key unique within the group, such as a UUID that the original caller has chosen
+     * @throws IllegalArgumentException unless it has 1 to 256 characters
+     */
+    public ServiceClient<S> withKey(String key) {
+        if (key.isEmpty() || key.length() > Request.KEY_LENGTH_MAX) {
+            throw new IllegalArgumentException(
+                    "an idempotency key must have 1 to " + Request.KEY_LENGTH_MAX + " characters, not " + key.length());
+        }
+        return new ServiceClient<>(
+                type,
+                new Caller(
+                        caller.contract(),
+                        caller.handle(),
+                        caller.position(),
+                        caller.term(),
+                        caller.readsNearest(),
+                        key));
     }
 
     /**
@@ -139,8 +173,8 @@ public final class ServiceClient<S> {
 
     private TimerAdministration administration() {
         Contract contract = Contract.of(TimerAdministration.class);
-        return (TimerAdministration)
-                contract.proxy(new Caller(contract, caller.handle(), caller.position(), caller.term(), false)::await);
+        return (TimerAdministration) contract.proxy(
+                new Caller(contract, caller.handle(), caller.position(), caller.term(), false, null)::await);
     }
 
     /** The log index of the newest state that this client and its views have seen; 0 before the first answer. */

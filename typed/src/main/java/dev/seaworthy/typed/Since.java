@@ -7,15 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method, record component, enum constant or permitted record that a later {@link Version} has added. Commands
- * that use it are refused until the cluster has that version.
+ * Marks a method, trailing argument, record component, enum constant or permitted record that a later {@link Version}
+ * has added. Commands that use it are refused until the cluster has that version.
  *
- * <p>Until then, a new component is not stored, as in the old code. Where it is absent, it is zero, false or empty; a
- * type without such a value must be {@link java.util.Optional}.
+ * <p>Until then, a new component or argument is not stored, as in the old code. Where it is absent, it is zero, false
+ * or empty; a type without such a value must be {@link java.util.Optional}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.TYPE})
+@Target({ElementType.METHOD, ElementType.PARAMETER, ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.TYPE})
 public @interface Since {
     /** From 1 to the version of the service. */
     int value();

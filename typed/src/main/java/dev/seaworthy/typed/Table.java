@@ -1,5 +1,7 @@
 package dev.seaworthy.typed;
 
+import java.util.function.Function;
+
 /**
  * Declares a sorted map in the state of a service. It holds no data: keep it in a static field of the rules, and use it
  * through the {@link Transaction}. Immutable.
@@ -13,6 +15,16 @@ public record Table<K, V>(String name, Class<K> keyType, Class<V> valueType, int
     /** A table of version 1. {@link Service#of} checks the arguments. */
     public static <K, V> Table<K, V> of(String name, Class<K> keyType, Class<V> valueType) {
         return new Table<>(name, keyType, valueType, 1);
+    }
+
+    /**
+     * Declares an index of this table, whose name must differ from those of its other indexes.
+     *
+     * @param indexKey computes the index key of a row
+     */
+    public <I> Index<I, K, V> index(
+            String indexName, Class<I> indexKeyType, Function<? super V, ? extends I> indexKey) {
+        return new Index<>(this, indexName, indexKeyType, indexKey);
     }
 
     /** The same table, added in this version. */

@@ -3,13 +3,14 @@ package dev.seaworthy.typed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
  * All that one call of the rules may read and do. A command's writes, timers and events take effect together, unless it
  * throws a business error. A query sees the state after one command, and may use only {@link #get}, {@link #contains},
- * {@link #size}, {@link #scan}, {@link #isScheduled} and {@link #version}.
+ * {@link #size}, {@code scan}, {@link #find}, {@link #isReady}, {@link #isScheduled} and {@link #version}.
  *
  * <p>Values are copied in both directions, collections that were read are unmodifiable, and nothing may be null. A key
  * takes at most 8 KiB, a value 16 MiB, and all effects of a call 64 MiB; beyond that, the call is refused. A failed
@@ -31,7 +32,35 @@ public interface Transaction {
     /** All rows, in ascending order of their keys. */
     <K, V> Scan<K, V> scan(Table<K, V> table);
 
-    /** Inserts or replaces a row, and returns the argument. Has no effect before the table's {@code since} version. */
+    /**
+     * The rows whose index key equals this one, in ascending order of the table's keys.
+     *
+     * @throws RejectedException unless the index {@link #isReady}
+     */
+    default <I, K, V> Scan<K, V> find(Index<I, K, V> index, I key) {
+        throw new UnsupportedOperationException("this implementation of Transaction has no indexes");
+    }
+
+    /**
+     * All rows of an index, in ascending order of their index keys, and then of the table's keys. Each value is a row
+     * with its key in the table.
+     *
+     * @throws RejectedException unless the index {@link #isReady}
+     */
+    default <I, K, V> Scan<I, Map.Entry<K, V>> scan(Index<I, K, V> index) {
+        throw new UnsupportedOperationException("this implementation of Transaction has no indexes");
+    }
+
+    /** Whether an index has all rows. One that a later version has added does not, until it has been filled. */
+    default boolean isReady(Index<?, ?, ?> index) {
+        throw new UnsupportedOperationException("this implementation of Transaction has no indexes");
+    }
+
+    /**
+     * Inserts or replaces a row, and returns the argument. Has no effect before the table's {@code since} version.
+     *
+     * @throws RejectedException if a unique index has the row's key for another row. The rules may catch that
+     */
     <K, V> V put(Table<K, V> table, K key, V value);
 
     /** Removes a row, and returns whether there was one. */
@@ -85,7 +114,7 @@ public interface Transaction {
 
     /**
      * The {@link Version} that all replicas support; in a query, that of the last command. Behavior must depend on it
-     * only if older code would break what the new code relies on, such as a new index.
+     * only if older code would break what the new code relies on, such as a new table.
      */
     int version();
 }

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * States the version of a service on its interface; 1 without it. Raise it for every change of the schema: a new
- * method, component, table or topic. The {@linkplain Transaction#version cluster's version} follows once all replicas
- * run the new code.
+ * method, component, table, index or topic. The {@linkplain Transaction#version cluster's version} follows once all
+ * replicas run the new code.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -5,11 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.LeaderStamp;
+import dev.seaworthy.engine.session.StateDigest;
+import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +34,10 @@ final class Driver implements StateMachineHandle, CommandContext {
     long epochMillis = 1_000_000_000;
     int clusterVersion = 1;
     int commandVersion;
+
+    /** Whether the log has outcomes, so that only the leader runs a call. */
+    boolean hasOutcomes;
+
     private long index;
     private Optional<LeaderStamp> stamp;
 
@@ -47,7 +55,21 @@ final class Driver implements StateMachineHandle, CommandContext {
     }
 
     void fire(String timerId) throws Exception {
-        machine.onTimer(nextEntry(), timerId);
+        if (hasOutcomes) {
+            byte[] unused = evaluate(null, timerId);
+        } else {
+            machine.onTimer(nextEntry(), timerId);
+        }
+    }
+
+    private byte[] evaluate(byte[] command, String timerId) throws Exception {
+        EvaluatingHandler handler = (EvaluatingHandler) machine;
+        Evaluator.Batch batch =
+                handler.evaluator().begin(new Evaluator.Basis(clusterVersion, 7, epochMillis), failure -> {});
+        batch.open(List.of());
+        byte[] outcome = batch.evaluate(new Evaluator.Call(command, timerId, new StateDigest(0, index), false));
+        batch.close();
+        return handler.applyOutcome(nextEntry(), timerId, new ByteArrayInputStream(outcome));
     }
 
     byte[] snapshot() {
@@ -80,7 +102,7 @@ final class Driver implements StateMachineHandle, CommandContext {
     public CompletableFuture<byte[]> execute(byte[] command, int version) {
         commandVersion = version;
         commands.add(new String(command, UTF_8).replace('"', '\''));
-        return answer(() -> machine.apply(nextEntry(), command));
+        return answer(() -> hasOutcomes ? evaluate(command, null) : machine.apply(nextEntry(), command));
     }
 
     @Override

@@ -1,6 +1,10 @@
 package dev.seaworthy.typed.codec;
 
+import dev.seaworthy.typed.LongSince;
+import dev.seaworthy.typed.Retired;
+import dev.seaworthy.typed.StoredAs;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -27,6 +31,25 @@ public final class Codecs {
      */
     public static Codec of(Type type, String where) {
         return new Codecs().derive(type, Map.of(), where);
+    }
+
+    /** The same for the type of an argument or a result, with its annotations. */
+    public static Codec of(Type type, AnnotatedElement element, String where) {
+        return widened(of(type, where), element, where);
+    }
+
+    private static Codec widened(Codec codec, AnnotatedElement element, String where) {
+        LongSince since = element.getAnnotation(LongSince.class);
+        if (since == null) {
+            return codec;
+        } else if (codec instanceof OptionalCodec optional) {
+            return new OptionalCodec(widened(optional.present(), element, where));
+        } else if (codec instanceof CollectionCodec all && all.values() == null) {
+            return new CollectionCodec(all.type(), widened(all.elements(), element, where), null);
+        } else if (codec instanceof ScalarCodec scalar && scalar.type() == Long.class && since.value() > 1) {
+            return new WidenedCodec(since.value());
+        }
+        throw new IllegalArgumentException(where + " has @LongSince, which needs a long and a version from 2 on");
     }
 
     private Codec derive(Type type, Map<Type, Codec> variables, String where) {
@@ -95,21 +118,38 @@ public final class Codecs {
         List<RecordCodec.Component> components = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
             String field = type.getSimpleName() + "." + component.getName() + " in " + where;
-            Codec ofComponent = derive(component.getGenericType(), variables, field);
+            Codec ofComponent = widened(derive(component.getGenericType(), variables, field), component, field);
             int since = Reflection.since(component);
             if (since > 1 && ofComponent.empty() == null) {
                 throw new IllegalArgumentException(
                         field + " is absent in older data, and its type has no empty value: make it Optional");
             }
+            StoredAs stored = component.getAnnotation(StoredAs.class);
+            String name = stored == null ? component.getName() : stored.value();
+            if (!isIdentifier(name)
+                    || components.stream().anyMatch(it -> it.name().equals(name))) {
+                throw new IllegalArgumentException(field + " cannot be stored as '" + name + "': correct @StoredAs");
+            }
             components.add(new RecordCodec.Component(
-                    component.getName(),
-                    components.size(),
-                    Reflection.accessible(component.getAccessor()),
-                    ofComponent,
-                    since));
+                    name, components.size(), Reflection.accessible(component.getAccessor()), ofComponent, since));
+        }
+        for (Retired retired : type.getAnnotationsByType(Retired.class)) {
+            String record = type.getSimpleName() + " in " + where;
+            if (!isIdentifier(retired.name())
+                    || components.stream().anyMatch(it -> it.name().equals(retired.name()))) {
+                throw new IllegalArgumentException(
+                        record + " cannot retire '" + retired.name() + "': name a component that was removed");
+            }
+            components.add(new RecordCodec.Component(
+                    retired.name(), components.size(), null, RetiredCodec.of(retired, record), 1));
         }
         codec.define(components);
         return codec;
+    }
+
+    /** Other names would be ambiguous in the schema. */
+    private static boolean isIdentifier(String name) {
+        return !name.isEmpty() && name.chars().noneMatch(it -> it == '.' || Character.isISOControl(it));
     }
 
     private void addVariants(SealedCodec codec, Class<?> type, int since, String where) {

@@ -81,7 +81,7 @@ public final class Encoder {
     }
 
     /** Returns whether an item of this version may be written, and if so, notes its use. */
-    boolean tryUse(int since) {
+    public boolean tryUse(int since) {
         versionUsed = since <= version ? Math.max(versionUsed, since) : versionUsed;
         return since <= version;
     }

@@ -61,7 +61,9 @@ public record KeyCodec(
                     in -> constants[(int) in.readNumber()]);
         }
         return SCALARS.stream()
-                .filter(it -> codec instanceof ScalarCodec scalar && scalar.type() == it.type)
+                .filter(it -> codec instanceof ScalarCodec scalar
+                        ? scalar.type() == it.type
+                        : codec instanceof WidenedCodec && it.type == Long.class)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(where + " has the type " + type.getTypeName()
                         + ", which cannot be sorted: use a record, an enum, "
@@ -73,8 +75,9 @@ public record KeyCodec(
         Map<String, KeyCodec> components = new LinkedHashMap<>();
         for (RecordCodec.Component it : declared) {
             String field = record.type().getSimpleName() + "." + it.name() + " in " + where;
-            if (it.since() > 1) {
-                throw new IllegalArgumentException(field + " has @Since, but a key cannot change: add a table instead");
+            if (it.since() > 1 || it.accessor() == null) {
+                throw new IllegalArgumentException(field + (it.accessor() == null ? " is retired" : " has @Since")
+                        + ", but a key cannot change: add a table instead");
             }
             components.put(it.name(), of(it.accessor().getReturnType(), it.codec(), field));
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,10 +16,13 @@ import java.util.Objects;
  * omitted.
  */
 final class RecordCodec implements Codec {
-    /** @param position among the parameters of the constructor */
+    /**
+     * @param position among the parameters of the constructor; after them if it is retired
+     * @param accessor null if it is retired
+     */
     record Component(String name, int position, Method accessor, Codec codec, int since) {
         Object of(Object record) {
-            return Reflection.call(() -> accessor.invoke(record));
+            return accessor == null ? record : Reflection.call(() -> accessor.invoke(record));
         }
     }
 
@@ -74,14 +78,15 @@ final class RecordCodec implements Codec {
             }
         }
         for (Component component : components.values()) {
-            if (values[component.position()] == null) {
+            if (values[component.position()] == null && component.accessor() != null) {
                 if (component.since() == 1) {
                     throw new InvalidValueException("is missing").in(component.name());
                 }
                 values[component.position()] = component.codec().empty();
             }
         }
-        return create(values);
+        int count = constructor.getParameterCount();
+        return create(values.length == count ? values : Arrays.copyOf(values, count));
     }
 
     Object create(Object[] values) {

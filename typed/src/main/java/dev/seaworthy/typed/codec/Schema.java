@@ -14,7 +14,14 @@ import java.util.stream.Stream;
 public final class Schema {
     private static final int BYTES_MAX = 256 << 10;
 
-    private record Item(int since, String type) {}
+    private static final String RETIRED = "retired";
+
+    /** The type of a retired part is that word and its placeholder, and its version the one that has removed it. */
+    private record Item(int since, String type) {
+        boolean isRetired() {
+            return type.startsWith(RETIRED);
+        }
+    }
 
     private final int version;
     private final TreeMap<String, Item> items = new TreeMap<>();
@@ -48,6 +55,15 @@ public final class Schema {
             if (bytes > BYTES_MAX) {
                 throw new LimitExceededException("at " + path + ", the schema", BYTES_MAX, "bytes");
             }
+        }
+
+        /** @param placeholder empty unless it is a component */
+        public void retire(int removedIn, String placeholder) {
+            if (removedIn < 2 || removedIn > version) {
+                throw new IllegalArgumentException(path + " is retired in version " + removedIn
+                        + ", but that must be from 2 to the service's @Version, which is " + version);
+            }
+            new Place(parent, path, removedIn).add((RETIRED + " " + placeholder).strip());
         }
 
         /** Adds a type with parts. Returns false if it is within itself, so that they must not be added again. */
@@ -90,17 +106,73 @@ public final class Schema {
         }
         int used = Math.min(clusterVersion, stored.version);
         return Stream.concat(stored.items.keySet().stream(), items.keySet().stream())
+                .filter(path -> !isWithinRetired(path))
                 .flatMap(path -> conflict(stored.items.get(path), items.get(path), used).map(path::concat).stream())
                 .findFirst();
+    }
+
+    private boolean isWithinRetired(String path) {
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            Item outer = items.get(path.substring(0, dot));
+            if (outer != null && outer.isRetired()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean has(String path) {
+        return items.containsKey(path);
+    }
+
+    /** The last version that has retired a part; 0 if none has. */
+    public int lastRetirement() {
+        return items.values().stream()
+                .filter(Item::isRetired)
+                .mapToInt(Item::since)
+                .max()
+                .orElse(0);
+    }
+
+    /** A part that this schema retires, and a stored one still has. */
+    public Optional<String> retiredPartOf(Schema stored) {
+        return items.keySet().stream()
+                .filter(it -> items.get(it).isRetired()
+                        && stored.has(it)
+                        && !stored.items.get(it).isRetired())
+                .findFirst();
+    }
+
+    private static Optional<String> conflictOfRetirement(Item stored, Item own, int used) {
+        if (own.since() <= used) {
+            return Optional.of(" is still in use: retire it in version " + (used + 1) + ", and raise @Version");
+        }
+        String placeholder = own.type().substring(RETIRED.length()).strip();
+        String form = switch (stored.type().split(" ", -1)[0]) {
+            case "Optional", "as" -> ".*";
+            case "Boolean" -> "true|false";
+            case "Integer", "Long" -> "-?\\d+";
+            case "Double" -> "[-\\d].*";
+            case "List", "Set", "Map" -> "\\[.*";
+            case "record", "sealed" -> "\\{.*";
+            default -> "\".*";
+        };
+        return Optional.of(" had the type " + stored.type() + ", so its placeholder cannot be " + placeholder)
+                .filter(any -> !placeholder.isEmpty() && !placeholder.matches(form));
     }
 
     private static Optional<String> conflict(Item stored, Item own, int used) {
         if (stored == null || stored.since() > used) {
             return Optional.of(" is new: mark it with @Since(" + (used + 1)
-                            + "), or a table or topic with since, and raise @Version")
+                            + "), or a table, index or topic with since, and raise @Version")
                     .filter(any -> own != null && own.since() <= used);
         } else if (own == null) {
-            return Optional.of(" was removed or renamed: put it back");
+            return Optional.of(" was removed or renamed: put it back, or use @Retired or @StoredAs");
+        } else if (own.isRetired() && !stored.isRetired()) {
+            return conflictOfRetirement(stored, own, used);
+        } else if (stored.type().equals("Integer") && own.type().equals("Long")) {
+            return Optional.of(" was changed from Integer to Long: mark it with @LongSince(" + (used + 1)
+                    + "), and raise @Version, or change it back if it is no component, argument or result");
         } else if (!own.type().equals(stored.type())) {
             return Optional.of(" was changed from " + stored.type() + " to " + own.type()
                     + ": change it back, and add a new one instead");

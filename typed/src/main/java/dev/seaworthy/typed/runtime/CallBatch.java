@@ -3,6 +3,7 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.typed.store.State;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Evaluates commands and timers, each on the state that the one before has left. That state is then dropped. */
 final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.Batch {
@@ -25,10 +27,14 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
     /** Whether the next outcome may have to store the schema of this code. */
     private boolean offersSchema;
 
+    /** Whether the next outcome may have to begin a background task. The version does not change during a batch. */
+    private boolean checksTasks;
+
     CallBatch(ServiceEvaluator evaluator, Evaluator.Basis basis, Consumer<CallFailure> failures) {
         super(evaluator, failures);
         this.basis = basis;
         schemas = evaluator.dispatcher().schemas;
+        checksTasks = definition.hasBackgroundTasks();
         offersSchema = !schemas.toStamp(basis.version()).isEmpty();
     }
 
@@ -59,6 +65,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         private final Evaluator.Call call;
         private final boolean isFirst = state.position() == 0;
         private final SortedMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
+        private final List<Effect> effectsOfLibrary = new ArrayList<>();
         private boolean isEarly;
 
         Evaluation(Evaluator.Call call) {
@@ -105,7 +112,10 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     state.epochMillis(),
                     changes.entrySet().stream().map(CallOutcome.Change::of).toList(),
                     state.rows().digest(),
-                    result.effects(),
+                    effectsOfLibrary.isEmpty()
+                            ? result.effects()
+                            : Stream.concat(effectsOfLibrary.stream(), result.effects().stream())
+                                    .toList(),
                     Reply.withoutPosition(result.reply()));
             byte[] bytes = outcome.encode();
             HeapGuard.requireRoomToApply(bytes.length);
@@ -126,7 +136,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             }
             if (offersSchema) {
                 offersSchema = false;
-                schemas.rowToAdopt(state, definition.schemaText)
+                schemas.rowToAdopt(state, basis.version(), definition.schemaText)
                         .ifPresent(row -> write(tx -> tx.write(SchemaGuard.KEY, row)));
             }
             // The index is not known yet, and only matters in that it is not 0.
@@ -135,6 +145,10 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     state.position() + 1,
                     Math.max(state.version(), basis.version()),
                     Dispatcher.timeFrom(earliestMillis, basis.epochMillis()));
+            if (checksTasks) {
+                checksTasks = false;
+                write(tx -> new BackgroundTasks(definition, tx).beginNew());
+            }
             return request;
         }
 
@@ -148,6 +162,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             writer.accept(tx);
             state = state.with(tx.rows());
             changes.putAll(tx.changes);
+            effectsOfLibrary.addAll(tx.effects);
         }
     }
 }

@@ -18,9 +18,15 @@ import java.util.function.Consumer;
  * Sends the calls of one view of a client. Thread-safe.
  *
  * @param position the newest that the client has seen
+ * @param key the idempotency key of its commands; null if there is none
  */
 public record Caller(
-        Contract contract, StateMachineHandle handle, AtomicLong position, long term, boolean readsNearest) {
+        Contract contract,
+        StateMachineHandle handle,
+        AtomicLong position,
+        long term,
+        boolean readsNearest,
+        String key) {
     /** Makes a call, and throws its failure with the stack of this thread. */
     public Object await(Invocation call) throws Exception {
         try {
@@ -42,7 +48,8 @@ public record Caller(
         boolean isQuery = method.kind() == ServiceMethod.Kind.QUERY;
         Request.Encoded request;
         try {
-            request = new Request(call, term, contract.version() == 1 ? 0 : contract.version()).encode(contract);
+            request = new Request(call, term, contract.version() == 1 ? 0 : contract.version(), isQuery ? null : key)
+                    .encode(contract);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
                     new CallFailedException(Kind.REFUSED, method.name() + " was not sent: " + e.getMessage(), e));
@@ -57,6 +64,12 @@ public record Caller(
                     position.accumulateAndGet(reply.position(), Math::max);
                     if (reply.failure() == null) {
                         outcome.complete(reply.result());
+                    } else if (key != null && Request.isRefusalOfForm(reply.failure())) {
+                        outcome.completeExceptionally(new CallFailedException(
+                                Kind.REFUSED,
+                                method.name() + " was refused: idempotency keys need a cluster that has switched to"
+                                        + " outcomes; see docs/embedders/versions.md",
+                                reply.failure()));
                     } else {
                         outcome.completeExceptionally(reply.failure());
                     }
@@ -80,7 +93,7 @@ public record Caller(
         // The caller may have changed its arguments meanwhile.
         Invocation call = Request.decode(contract, method.kind(), first.bytes(), contract.version())
                 .invocation();
-        byte[] bytes = new Request(call, term, 0).encode(contract).bytes();
+        byte[] bytes = new Request(call, term, 0, key).encode(contract).bytes();
         return decoded(
                 method,
                 handle.execute(bytes, contract.version())

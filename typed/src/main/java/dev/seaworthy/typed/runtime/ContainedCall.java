@@ -98,6 +98,36 @@ final class ContainedCall {
         if (refusal != null) {
             return Execution.Result.without(state, refusal, null);
         }
+        return decoded.key() == null || seed == null
+                ? execute(state, seed, decoded)
+                : executeOnce(state, seed, decoded);
+    }
+
+    private Execution.Result executeOnce(State state, StateDigest seed, Request decoded) {
+        OpenTransaction before = new OpenTransaction(definition, state, seed, control);
+        byte[] known = new IdempotencyKeys(definition.keyRetention, before).replyTo(decoded, state.position());
+        if (known != null) {
+            return Execution.Result.without(state, known, null);
+        }
+        byte[] digest = IdempotencyKeys.digestOf(decoded);
+        Execution.Result result = execute(state, seed, decoded);
+        if (failure != null) {
+            // A repetition may succeed when the rules are corrected.
+            return result;
+        }
+        OpenTransaction after = new OpenTransaction(definition, result.state(), seed, control);
+        new IdempotencyKeys(definition.keyRetention, after).store(decoded.key(), digest, result.reply());
+        after.changes.putAll(result.changes());
+        return new Execution.Result(
+                result.state().with(after.rows()),
+                result.reply(),
+                result.effects(),
+                after.changes,
+                result.bytes() + after.bytes(),
+                result.thrown());
+    }
+
+    private Execution.Result execute(State state, StateDigest seed, Request decoded) {
         execution = new Execution(definition, state, seed, decoded.invocation());
         Execution.Result result = execution.run(definition.rules, control);
         Exception thrown = result.thrown();

@@ -1,6 +1,8 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.Index;
+import dev.seaworthy.typed.Retired;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
@@ -15,15 +17,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A service with its rules, tables and topics, checked. Thread-safe. */
 public final class Definition {
-    private static final Contract BUILT_IN = Contract.of(TimerAdministration.class);
+    private static final List<Contract> BUILT_IN =
+            List.of(Contract.of(TimerAdministration.class), Contract.of(BackgroundTimers.class));
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
+
+    private static final Pattern RETIRED_NAME =
+            Pattern.compile("(command|timer|topic) [^\\s.]+|table (?<table>[\\w-]+)|index (?<index>[\\w-]+\\.[\\w-]+)");
 
     /** Above the time after which a database counts as hung, and below that for which a client waits. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
@@ -32,20 +40,32 @@ public final class Definition {
     final Function<Transaction, ?> rules;
     final Schema schema;
     final String schemaText;
+    final boolean retiresParts;
+
+    /** By the retired tables and indexes, under the names with which their rows are stored, the versions. */
+    final Map<String, Integer> retiredRows = new TreeMap<>();
+
     final Duration callTimeout;
+    final IdempotencyKeys.Retention keyRetention;
     final StuckCalls stuckCalls = new StuckCalls();
     final ConcurrencyLimit concurrency = new ConcurrencyLimit();
+    final Map<Declaration, IndexFormat<?, ?, ?>> indexes = new LinkedHashMap<>();
     private final List<Declaration> others;
     private final Map<Declaration, TableFormat<?, ?>> tables = new LinkedHashMap<>();
     private final Map<Declaration, ValueFormat<?>> topics = new LinkedHashMap<>();
 
     /** @throws IllegalArgumentException if something is not supported */
     public Definition(Contract contract, Function<Transaction, ?> rules, List<Declaration> others) {
-        this(contract, rules, others, CALL_TIMEOUT);
+        this(contract, rules, others, CALL_TIMEOUT, IdempotencyKeys.Retention.DEFAULT);
     }
 
     private Definition(
-            Contract contract, Function<Transaction, ?> rules, List<Declaration> others, Duration callTimeout) {
+            Contract contract,
+            Function<Transaction, ?> rules,
+            List<Declaration> others,
+            Duration callTimeout,
+            IdempotencyKeys.Retention keyRetention) {
+        this.keyRetention = keyRetention;
         this.others = others;
         this.callTimeout = callTimeout;
         this.contract = contract;
@@ -58,14 +78,47 @@ public final class Definition {
         Stream.concat(RulesInspector.declarationsOf(RulesInspector.sample(rules), contract), others.stream())
                 // Two equal declarations are a name that was copied by mistake.
                 .filter(Collections.newSetFromMap(new IdentityHashMap<>())::add)
-                .sorted(Comparator.comparing(Declaration::name))
+                // An index needs its table.
+                .sorted(Comparator.<Declaration, Boolean>comparing(it -> it instanceof Index)
+                        .thenComparing(Declaration::name))
                 .forEach(this::declare);
+        Stream.of(contract.type().getAnnotationsByType(Retired.class)).forEach(this::retire);
         schemaText = schema.toString();
+        retiresParts = schema.lastRetirement() > 0;
+    }
+
+    private void retire(Retired part) {
+        Matcher name = RETIRED_NAME.matcher(part.name());
+        if (!name.matches() || !part.placeholder().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "@Retired of an interface takes no placeholder, and a name such as 'command fix',"
+                            + " 'timer expire', 'table coupons', 'index bookings.bySeat' or 'topic sold', not '"
+                            + part.name() + "'");
+        } else if (schema.has(part.name())) {
+            throw new IllegalArgumentException(
+                    part.name() + " is retired, but still declared or retired twice: remove one");
+        }
+        schema.root(part.name(), 1).retire(part.since(), "");
+        if (name.group("table") != null) {
+            retiredRows.put(name.group("table"), part.since());
+        } else if (name.group("index") != null) {
+            retiredRows.put("#" + name.group("index"), part.since());
+        }
+    }
+
+    boolean hasBackgroundTasks() {
+        return !indexes.isEmpty() || !retiredRows.isEmpty();
     }
 
     /** A copy with another timeout. */
     public Definition withCallTimeout(Duration timeout) {
-        return new Definition(contract, rules, others, timeout);
+        return new Definition(contract, rules, others, timeout, keyRetention);
+    }
+
+    /** A copy with other limits for idempotency keys. */
+    public Definition withKeyRetention(Duration time, long bytesMax) {
+        return new Definition(
+                contract, rules, others, callTimeout, new IdempotencyKeys.Retention(time.toMillis(), bytesMax));
     }
 
     public Contract contract() {
@@ -82,6 +135,8 @@ public final class Definition {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "'" + name + "' is no valid name: use 1 to 64 ASCII letters, digits, hyphens or underscores");
+        } else if (declaration instanceof Index<?, ?, ?> index) {
+            declareIndex(index);
         } else if (ofKind.stream().anyMatch(it -> it.name().equals(name))) {
             throw new IllegalArgumentException("two tables or two topics are named " + name + ": rename one");
         }
@@ -92,6 +147,23 @@ public final class Definition {
             topics.put(topic, ValueFormat.of(topic));
             topics.get(topic).codec().describe(schema.root("topic " + name, topic.since()));
         }
+    }
+
+    private <I, K, V> void declareIndex(Index<I, K, V> index) {
+        IndexFormat<I, K, V> format = new IndexFormat<>(index, formatOf(index.table()));
+        if (format.table.indexes.stream().anyMatch(it -> it.name.equals(format.name))) {
+            throw new IllegalArgumentException("two indexes are named " + format.name + ": rename one");
+        } else if (index.since() < index.table().since()) {
+            throw new IllegalArgumentException("the index " + format.name + " is older than its table: correct since");
+        }
+        format.describe(schema);
+        format.table.indexes.add(format);
+        indexes.put(index, format);
+    }
+
+    @SuppressWarnings("unchecked") // the format was made for this index
+    <I, K, V> IndexFormat<I, K, V> formatOf(Index<I, K, V> index) {
+        return (IndexFormat<I, K, V>) requireDeclared(indexes.get(index), index);
     }
 
     @SuppressWarnings("unchecked") // equal declarations have equal types
@@ -127,6 +199,20 @@ public final class Definition {
 
     /** The contract in which to look for a method. */
     Contract contractOf(String method) {
-        return BUILT_IN.methods().containsKey(method) ? BUILT_IN : contract;
+        for (Contract builtIn : BUILT_IN) {
+            if (builtIn.methods().containsKey(method)) {
+                return builtIn;
+            }
+        }
+        return contract;
+    }
+
+    /** The object whose method a call invokes. */
+    Object targetOf(ServiceMethod method, OpenTransaction tx, Function<Transaction, ?> ofUser) {
+        Class<?> owner = method.method().getDeclaringClass();
+        if (owner == TimerAdministration.class) {
+            return new ParkedTimers(tx);
+        }
+        return owner == BackgroundTimers.class ? new BackgroundTasks(this, tx) : ofUser.apply(tx);
     }
 }

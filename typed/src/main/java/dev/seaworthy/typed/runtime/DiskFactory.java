@@ -37,7 +37,8 @@ public record DiskFactory(Definition definition, WriteBufferBudget budget) imple
                 losses.accept("rows of any table, since a file is missing or cut");
             }
             copied.gaps().stream().map(this::describe).distinct().forEach(losses);
-            TableSalvage.change(directory, budget, state -> state.with(withSizes(withSchema(state.rows()))));
+            TableSalvage.change(
+                    directory, budget, state -> state.with(withIndexesReset(withSizes(withSchema(state.rows())))));
         }
         Database records = Database.openSalvaged(open(directory), ApplicationLimits.DEFAULT, losses);
         ApplicationView view = records.application().view();
@@ -80,6 +81,16 @@ public record DiskFactory(Definition definition, WriteBufferBudget budget) imple
         return rows.get(SchemaGuard.KEY) != null
                 ? rows
                 : rows.with(SchemaGuard.KEY, null, TableFormat.SCHEMA.values.encode(definition.schemaText, 1));
+    }
+
+    /** Entries may be lost, so each index is filled again. */
+    private Rows withIndexesReset(Rows stored) {
+        Rows rows = stored;
+        for (IndexFormat<?, ?, ?> index : definition.indexes.values()) {
+            byte[] key = TableFormat.TASKS.encodeKey(index.name);
+            rows = rows.with(key, rows.get(key), null);
+        }
+        return rows;
     }
 
     private static Rows withSizes(Rows stored) {

@@ -86,7 +86,7 @@ final class Dispatcher {
         advance(context);
         Request request;
         try {
-            request = Request.decode(definition.contract, ServiceMethod.Kind.COMMAND, command, state.version());
+            request = Request.decodeReplicated(definition.contract, command, state.version());
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(state, e.getMessage());
         }
@@ -113,7 +113,10 @@ final class Dispatcher {
             return;
         }
         Invocation call = Request.decode(
-                        definition.contract, ServiceMethod.Kind.TIMER, timer.request(), state.version())
+                        definition.contractOf(Decoder.firstStringOf(timer.request())),
+                        ServiceMethod.Kind.TIMER,
+                        timer.request(),
+                        state.version())
                 .invocation();
         // Timers share an entry, in which one of them can fire again and again.
         Exception thrown = execute(
@@ -153,8 +156,17 @@ final class Dispatcher {
         if (!schema.isEmpty() || state.position() == 0 || next.version() != state.version()) {
             schemas.check(next);
         }
+        if (definition.retiresParts) {
+            schemas.checkForCommands(next);
+        }
         state = next;
         hasCommands = true;
+        if (definition.hasBackgroundTasks()) {
+            OpenTransaction tx = new OpenTransaction(definition, state, state.digest(), CallControl.NONE);
+            new BackgroundTasks(definition, tx).beginNew();
+            state = state.with(tx.rows());
+            tx.effects.forEach(it -> it.applyTo(context));
+        }
     }
 
     private static long timeFrom(long earliestMillis, CommandContext context) {

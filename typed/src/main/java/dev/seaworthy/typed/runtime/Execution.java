@@ -60,7 +60,7 @@ public record Execution(Definition definition, State state, StateDigest seed, In
         OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
         Object result;
         try {
-            result = invocation.on(method.isBuiltIn() ? new ParkedTimers(transaction) : rules.apply(transaction));
+            result = invocation.on(definition.targetOf(method, transaction, rules));
         } catch (Exception thrown) {
             transaction.guard.close();
             ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));

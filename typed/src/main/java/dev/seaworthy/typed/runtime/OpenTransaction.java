@@ -2,6 +2,8 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.Index;
+import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Scan;
 import dev.seaworthy.typed.ServiceAction;
 import dev.seaworthy.typed.Table;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +75,7 @@ final class OpenTransaction implements Transaction {
         return guard.run(() -> get(definition.formatOf(table), key));
     }
 
-    private <K, V> Optional<V> get(TableFormat<K, V> format, K key) {
+    <K, V> Optional<V> get(TableFormat<K, V> format, K key) {
         return Optional.ofNullable(read(format.encodeKey(key))).map(value -> format.values.decode(value, version));
     }
 
@@ -92,27 +95,105 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public <K, V> Scan<K, V> scan(Table<K, V> table) {
-        return guard.run(
-                () -> new TableScan<>(new TableScan.Source<>(definition.formatOf(table), rows, version, guard)));
+        return guard.run(() -> new TableScan<>(sourceOf(definition.formatOf(table))));
+    }
+
+    <K, V> TableScan.Source<K, V> sourceOf(TableFormat<K, V> format) {
+        return new TableScan.Source<>(format, rows, guard, row -> () -> format.values.decode(row.getValue(), version));
     }
 
     @Override
-    public <K, V> V put(Table<K, V> table, K key, V value) {
-        return inCommand("put", () -> {
-            TableFormat<K, V> format = definition.formatOf(table);
-            if (table.since() <= version && !write(format.encodeKey(key), format.values.encode(value, version))) {
-                if (version < definition.contract.version()) {
-                    format.requireStorable(key, version);
-                }
-                add(TableFormat.SIZES, table.name(), 1);
-            }
-            return value;
+    public <I, K, V> Scan<K, V> find(Index<I, K, V> index, I key) {
+        OpenIndex<I, K, V> ready = requireReady(index);
+        return guard.run(() -> ready.find(key));
+    }
+
+    @Override
+    public <I, K, V> Scan<I, Map.Entry<K, V>> scan(Index<I, K, V> index) {
+        return guard.run(requireReady(index)::scan);
+    }
+
+    private <I, K, V> OpenIndex<I, K, V> requireReady(Index<I, K, V> index) {
+        boolean isReady = isReady(index);
+        IndexFormat<I, K, V> format = definition.formatOf(index);
+        if (!isReady) {
+            throw new RejectedException("the index " + format.name + " is not ready: try again when it is filled");
+        }
+        return new OpenIndex<>(format, this);
+    }
+
+    @Override
+    public boolean isReady(Index<?, ?, ?> index) {
+        return guard.run(() -> {
+            IndexFormat<?, ?, ?> format = definition.formatOf(index);
+            // A query before the first command has the version 1.
+            return (index.since() <= version || seed == null) && BackgroundTasks.isReady(format, this);
         });
     }
 
     @Override
+    public <K, V> V put(Table<K, V> table, K key, V value) {
+        // Thrown outside the guard, because the rules may catch it.
+        RejectedException conflict = inCommand("put", () -> put(definition.formatOf(table), key, value));
+        if (conflict != null) {
+            throw conflict;
+        }
+        return value;
+    }
+
+    /** Returns the conflict with a unique index, if that has prevented the write; otherwise null. */
+    private <K, V> RejectedException put(TableFormat<K, V> format, K key, V value) {
+        if (format.table.since() > version) {
+            return null;
+        }
+        byte[] rowKey = format.encodeKey(key);
+        byte[] row = format.values.encode(value, version);
+        boolean isCurrent = version >= definition.contract.version();
+        // An earlier version does not store the newer components.
+        List<OpenIndex.Change> ofIndexes =
+                indexChanges(format, rowKey, () -> isCurrent ? value : format.values.decode(row, version));
+        for (OpenIndex.Change change : ofIndexes) {
+            RejectedException conflict = change.conflict();
+            if (conflict != null) {
+                return conflict;
+            }
+        }
+        if (!write(rowKey, row)) {
+            if (!isCurrent) {
+                format.requireStorable(key, version);
+            }
+            add(TableFormat.SIZES, format.table.name(), 1);
+        }
+        ofIndexes.forEach(OpenIndex.Change::apply);
+        return null;
+    }
+
+    /** @param next gives the row after the write; null if it is removed */
+    private <K, V> List<OpenIndex.Change> indexChanges(TableFormat<K, V> format, byte[] rowKey, Supplier<V> next) {
+        if (format.indexes.isEmpty()) {
+            return List.of();
+        }
+        byte[] stored = read(rowKey);
+        V before = stored == null ? null : format.values.decode(stored, version);
+        V after = next.get();
+        List<OpenIndex.Change> all = new ArrayList<>(format.indexes.size());
+        for (IndexFormat<?, K, V> index : format.indexes) {
+            if (index.index.since() <= version) {
+                all.add(new OpenIndex<>(index, this).changeOf(rowKey, before, after));
+            }
+        }
+        return all;
+    }
+
+    @Override
     public <K> boolean remove(Table<K, ?> table, K key) {
-        return inCommand("remove", () -> replace(definition.formatOf(table), key, null));
+        return inCommand("remove", () -> {
+            TableFormat<K, ?> format = definition.formatOf(table);
+            List<OpenIndex.Change> ofIndexes = indexChanges(format, format.encodeKey(key), () -> null);
+            boolean existed = replace(format, key, null);
+            ofIndexes.forEach(OpenIndex.Change::apply);
+            return existed;
+        });
     }
 
     /** Writes an encoded row, or removes it if that is null. Returns whether it existed. */
@@ -129,7 +210,7 @@ final class OpenTransaction implements Transaction {
         return inCommand("nextId", () -> add(TableFormat.SEQUENCES, sequence, 1));
     }
 
-    private long add(TableFormat<String, Long> counters, String name, long amount) {
+    long add(TableFormat<String, Long> counters, String name, long amount) {
         long sum = get(counters, name).orElse(0L) + amount;
         write(counters.encodeKey(name), counters.values.encode(sum, version));
         return sum;

@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
 import com.fasterxml.jackson.core.JsonToken;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
@@ -11,20 +12,27 @@ import java.util.List;
 
 /**
  * A call as it is sent and stored: {@code ["method",[arguments],term,firstVersion]}, without the numbers if both are 0.
+ * An idempotency key follows them as {@code {"key":"k"}}.
  *
  * @param term the only one in which a command may be executed
  * @param firstVersion the version that the cluster must have if this is its first command
+ * @param key null if there is none
  */
-public record Request(Invocation invocation, long term, int firstVersion) {
+public record Request(Invocation invocation, long term, int firstVersion, String key) {
     public static final long ANY_TERM = 0;
 
+    /** The most characters of an idempotency key. */
+    public static final int KEY_LENGTH_MAX = 256;
+
+    private static final String KEY = "key";
+    private static final String OPTIONS = "an object with a key of 1 to " + KEY_LENGTH_MAX + " characters";
     private static final String FORM = "an array of a method's name and an array of all its arguments";
 
     /** @param version the lowest one that can read the bytes */
     public record Encoded(byte[] bytes, int version) {}
 
     public Request(Invocation invocation) {
-        this(invocation, ANY_TERM, 0);
+        this(invocation, ANY_TERM, 0, null);
     }
 
     /** Whether it must not be the first command of a cluster that has not reached its version. */
@@ -70,20 +78,54 @@ public record Request(Invocation invocation, long term, int firstVersion) {
         out.json().writeStartArray();
         out.json().writeString(method.name());
         out.json().writeStartArray();
-        for (int i = 0; i < method.arguments().size(); i++) {
+        int count = countToWrite(out);
+        for (int i = 0; i < count; i++) {
             ServiceMethod.Argument argument = method.arguments().get(i);
             out.write(argument.name(), argument.codec(), invocation.arguments().get(i));
         }
         out.json().writeEndArray();
-        if (term != ANY_TERM || firstVersion != 0) {
+        if (term != ANY_TERM || firstVersion != 0 || key != null) {
             out.json().writeNumber(term);
             out.json().writeNumber(firstVersion);
+        }
+        if (key != null) {
+            out.json().writeStartObject();
+            out.json().writeStringField(KEY, key);
+            out.json().writeEndObject();
         }
         out.json().writeEndArray();
     }
 
+    /** Omits the last arguments as far as they are newer, and empty or unknown in the encoder's version. */
+    private int countToWrite(Encoder out) {
+        int count = invocation.arguments().size();
+        while (count > 0) {
+            ServiceMethod.Argument last = invocation.method().arguments().get(count - 1);
+            if (!last.isEmpty(invocation.arguments().get(count - 1)) && out.tryUse(last.since())) {
+                break;
+            }
+            count--;
+        }
+        return count;
+    }
+
     /** @param kind the only one that is known; a timer may also be a command */
     public static Request decode(Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version) {
+        return decode(contract, kind, bytes, version, /* allowsKey= */ true);
+    }
+
+    /** The same for a command that every replica runs. One of release 0.5.0 must refuse it in the same words. */
+    static Request decodeReplicated(Contract contract, byte[] bytes, int version) {
+        return decode(contract, ServiceMethod.Kind.COMMAND, bytes, version, /* allowsKey= */ false);
+    }
+
+    /** Whether a refusal has the words of a cluster that does not know idempotency keys. */
+    static boolean isRefusalOfForm(Exception refusal) {
+        return refusal instanceof CallFailedException && refusal.getMessage().endsWith(FORM);
+    }
+
+    private static Request decode(
+            Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version, boolean allowsKey) {
         return Decoder.decode("the request", bytes, version, in -> {
             in.expect(JsonToken.START_ARRAY, FORM);
             ServiceMethod method = contract.methods()
@@ -95,18 +137,37 @@ public record Request(Invocation invocation, long term, int firstVersion) {
             }
             in.next().expect(JsonToken.START_ARRAY, FORM);
             List<Object> arguments = new ArrayList<>(method.arguments().size());
+            in.next();
             for (ServiceMethod.Argument argument : method.arguments()) {
-                arguments.add(in.next().read(argument.name(), argument.codec()));
+                if (argument.since() > 1 && (argument.since() > version || in.isAt(JsonToken.END_ARRAY))) {
+                    arguments.add(argument.codec().empty());
+                } else {
+                    arguments.add(in.read(argument.name(), argument.codec()));
+                    in.next();
+                }
             }
-            in.next().expect(JsonToken.END_ARRAY, FORM);
+            in.expect(JsonToken.END_ARRAY, FORM);
             Invocation invocation = new Invocation(method, arguments);
             if (in.next().isAt(JsonToken.END_ARRAY)) {
                 return new Request(invocation);
             }
-            Request request = new Request(
-                    invocation, in.integer().getLongValue(), in.next().integer().getIntValue());
-            in.next().expect(JsonToken.END_ARRAY, FORM);
-            return request;
+            long term = in.integer().getLongValue();
+            int firstVersion = in.next().integer().getIntValue();
+            String key = in.next().isAt(JsonToken.START_OBJECT) && allowsKey ? readKey(in) : null;
+            in.expect(JsonToken.END_ARRAY, FORM);
+            return new Request(invocation, term, firstVersion, key);
         });
+    }
+
+    /** Advances past the object. */
+    private static String readKey(Decoder in) throws IOException {
+        String name = in.next().expect(JsonToken.FIELD_NAME, OPTIONS).currentName();
+        String key = in.next().expect(JsonToken.VALUE_STRING, OPTIONS).getText();
+        if (!name.equals(KEY) || key.isEmpty() || key.length() > KEY_LENGTH_MAX) {
+            throw new InvalidValueException("must end with " + OPTIONS);
+        }
+        in.next().expect(JsonToken.END_OBJECT, OPTIONS);
+        in.next();
+        return key;
     }
 }

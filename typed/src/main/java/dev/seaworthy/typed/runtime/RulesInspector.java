@@ -1,8 +1,10 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.LongSince;
 import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
+import dev.seaworthy.typed.Retired;
 import dev.seaworthy.typed.Since;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.Version;
@@ -76,12 +78,14 @@ final class RulesInspector {
     }
 
     private static void checkAnnotations(Class<?> rules, Contract contract) {
-        if (rules.isAnnotationPresent(Version.class)) {
+        if (rules.getAnnotationsByType(Retired.class).length > 0) {
+            throw new IllegalArgumentException(rules.getSimpleName() + " has @Retired: move that to the interface");
+        } else if (rules.isAnnotationPresent(Version.class)) {
             throw new IllegalArgumentException(rules.getSimpleName() + " has @Version: move that to the interface");
         }
         for (Method method : rules.getDeclaredMethods()) {
             ServiceMethod declared = contract.methods().get(method.getName());
-            for (var type : List.of(Query.class, OnTimer.class, Since.class)) {
+            for (var type : List.of(Query.class, OnTimer.class, Since.class, LongSince.class)) {
                 if (declared != null
                         && method.isAnnotationPresent(type)
                         && !declared.method().isAnnotationPresent(type)) {

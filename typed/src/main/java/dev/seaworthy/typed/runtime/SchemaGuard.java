@@ -30,11 +30,13 @@ final class SchemaGuard {
 
     /**
      * The row for a leader's schema; empty if the state has it, or if it conflicts: an incompatible member can lead
-     * before it has applied its log.
+     * before it has applied its log. A schema also waits for the version that retires its parts, because the older code
+     * would be refused without them.
      */
-    Optional<byte[]> rowToAdopt(State state, String offered) {
+    Optional<byte[]> rowToAdopt(State state, int clusterVersion, String offered) {
         boolean stays = storedIn(state)
                 .filter(it -> it.equals(offered)
+                        || Schema.parse(offered).lastRetirement() > clusterVersion
                         || Schema.parse(offered)
                                 .conflictWith(Schema.parse(it), state.version())
                                 .isPresent())
@@ -44,7 +46,7 @@ final class SchemaGuard {
 
     /** Stores that row. */
     Rows adopt(State state, String offered) {
-        return rowToAdopt(state, offered)
+        return rowToAdopt(state, state.version(), offered)
                 .map(row -> state.rows().with(KEY, state.rows().get(KEY), row))
                 .orElse(state.rows());
     }
@@ -66,6 +68,18 @@ final class SchemaGuard {
                     });
         }
         currentVersion = stored.equals(definition.schemaText) ? state.version() : 0;
+    }
+
+    /** @throws IncompatibleStateException if this code lacks a part that the commands of the log may use */
+    void checkForCommands(State state) {
+        storedIn(state)
+                .map(Schema::parse)
+                .flatMap(definition.schema::retiredPartOf)
+                .ifPresent(path -> {
+                    throw new IncompatibleStateException(
+                            path + " is retired, but the log still has commands: put it back"
+                                    + " until the cluster has switched to outcomes; see docs/embedders/versions.md");
+                });
     }
 
     private static Optional<String> storedIn(State state) {

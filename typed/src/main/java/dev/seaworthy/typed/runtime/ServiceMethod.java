@@ -8,11 +8,12 @@ import dev.seaworthy.typed.codec.Codecs;
 import dev.seaworthy.typed.codec.Reflection;
 import dev.seaworthy.typed.codec.Schema;
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
+import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -36,14 +37,28 @@ public record ServiceMethod(
         }
     }
 
-    record Argument(String name, Codec codec) {}
+    /** @param since 1 unless it was added after its method */
+    record Argument(String name, Codec codec, int since) {
+        boolean isEmpty(Object value) {
+            return since > 1 && Objects.deepEquals(value, codec.empty());
+        }
+    }
 
     static ServiceMethod of(Method method) {
         String where = method.getDeclaringClass().getSimpleName() + "." + method.getName();
         List<Argument> arguments = new ArrayList<>();
-        for (Type type : method.getGenericParameterTypes()) {
+        for (Parameter parameter : method.getParameters()) {
             String name = "argument" + (arguments.size() + 1);
-            arguments.add(new Argument(name, Codecs.of(type, name + " of " + where)));
+            Codec codec = Codecs.of(parameter.getParameterizedType(), parameter, name + " of " + where);
+            int since = Reflection.since(parameter) > Reflection.since(method) ? Reflection.since(parameter) : 1;
+            if (since > 1 && codec.empty() == null) {
+                throw new IllegalArgumentException(name + " of " + where
+                        + " is absent in older calls, and its type has no empty value: make it Optional");
+            } else if (arguments.stream().anyMatch(it -> it.since() > since)) {
+                throw new IllegalArgumentException(
+                        name + " of " + where + " follows a newer argument: move that to the end");
+            }
+            arguments.add(new Argument(name, codec, since));
         }
         Map<String, ErrorType> errors = new TreeMap<>();
         Stream.concat(Stream.of(RejectedException.class), Stream.of(method.getExceptionTypes()))
@@ -63,17 +78,12 @@ public record ServiceMethod(
                 List.copyOf(arguments),
                 method.getReturnType() == void.class
                         ? null
-                        : Codecs.of(method.getGenericReturnType(), "the result of " + where),
+                        : Codecs.of(method.getGenericReturnType(), method, "the result of " + where),
                 errors);
     }
 
     public String name() {
         return method.getName();
-    }
-
-    /** Whether it is one of the {@link TimerAdministration}, and not the user's. */
-    public boolean isBuiltIn() {
-        return method.getDeclaringClass() == TimerAdministration.class;
     }
 
     /** Whether an exception reaches the caller only through a clause such as {@code throws RuntimeException}. */
@@ -93,9 +103,12 @@ public record ServiceMethod(
 
     void describe(Schema schema) {
         Schema.Place place = schema.root(kind.word() + " " + name(), since);
-        place.add("(" + arguments.stream().map(Argument::name).collect(Collectors.joining(", ")) + ")"
-                + (result == null ? "" : " with a result"));
-        arguments.forEach(it -> it.codec().describe(place.child(it.name(), 1)));
+        place.add("("
+                + arguments.stream()
+                        .filter(it -> it.since() == 1)
+                        .map(Argument::name)
+                        .collect(Collectors.joining(", ")) + ")" + (result == null ? "" : " with a result"));
+        arguments.forEach(it -> it.codec().describe(place.child(it.name(), it.since())));
         if (result != null) {
             result.describe(place.child("result", 1));
         }

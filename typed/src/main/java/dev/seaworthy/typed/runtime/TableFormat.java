@@ -6,6 +6,8 @@ import dev.seaworthy.typed.codec.KeyCodec;
 import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -22,6 +24,12 @@ final class TableFormat<K, V> {
     /** See {@link ParkedTimers}. */
     static final TableFormat<String, String> PARKED = own("#parked", String.class);
 
+    /** See {@link BackgroundTasks}. */
+    static final TableFormat<String, String> TASKS = own("#tasks", String.class);
+
+    /** Set by the definition, before the first call. */
+    final List<IndexFormat<?, K, V>> indexes = new ArrayList<>();
+
     final Table<K, V> table;
     final byte[] prefix;
     final ValueFormat<V> values;
@@ -30,13 +38,30 @@ final class TableFormat<K, V> {
 
     TableFormat(Table<K, V> table) {
         this.table = table;
-        prefix = (table.name() + "\0").getBytes(StandardCharsets.US_ASCII);
+        prefix = prefixOf(table.name());
         keysAsValues = ValueFormat.of(table.keyType(), "table " + table.name() + ".key");
         keys = KeyCodec.of(table.keyType(), keysAsValues.name());
         values = ValueFormat.of(table.valueType(), "table " + table.name() + ".value");
     }
 
-    private static <V> TableFormat<String, V> own(String name, Class<V> valueType) {
+    private TableFormat(TableFormat<K, V> base, byte[] prefix) {
+        table = base.table;
+        this.prefix = prefix;
+        keysAsValues = base.keysAsValues;
+        keys = base.keys;
+        values = base.values;
+    }
+
+    static byte[] prefixOf(String name) {
+        return (name + "\0").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** The same keys after another prefix. */
+    TableFormat<K, V> under(byte[] otherPrefix) {
+        return new TableFormat<>(this, otherPrefix);
+    }
+
+    static <V> TableFormat<String, V> own(String name, Class<V> valueType) {
         return new TableFormat<>(Table.of(name, String.class, valueType));
     }
 
@@ -60,9 +85,13 @@ final class TableFormat<K, V> {
 
     void describe(Schema schema) {
         Schema.Place place = schema.root("table " + table.name(), table.since());
-        place.add("key" + keys.order());
-        keysAsValues.codec().describe(place.child("key", 1));
+        describeKey(place, "key");
         values.codec().describe(place.child("value", 1));
+    }
+
+    void describeKey(Schema.Place place, String kind) {
+        place.add(kind + keys.order());
+        keysAsValues.codec().describe(place.child("key", 1));
     }
 
     /** The rows, for people. */

@@ -8,14 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The rows with {@code lower <= key < upper}. */
 record TableScan<K, V>(Source<K, V> source, byte[] lower, byte[] upper, boolean isDescending) implements Scan<K, V> {
-    record Source<K, V>(TableFormat<K, V> format, Rows rows, int version, CallGuard guard) {}
+    /** @param values gives what decodes the value of a pair; null if the pair is to be skipped */
+    record Source<K, V>(
+            TableFormat<K, ?> format,
+            Rows rows,
+            CallGuard guard,
+            Function<Map.Entry<byte[], byte[]>, Supplier<V>> values) {}
 
     TableScan(Source<K, V> source) {
         this(source, source.format().prefix, Rows.endOf(source.format().prefix), false);
@@ -28,12 +35,12 @@ record TableScan<K, V>(Source<K, V> source, byte[] lower, byte[] upper, boolean 
 
     @Override
     public Scan<K, V> after(K key) {
-        return narrowed(Rows.successor(encode(key)), upper);
+        return narrowed(Rows.endOf(encode(key)), upper);
     }
 
     @Override
     public Scan<K, V> through(K key) {
-        return narrowed(lower, Rows.successor(encode(key)));
+        return narrowed(lower, Rows.endOf(encode(key)));
     }
 
     @Override
@@ -66,37 +73,37 @@ record TableScan<K, V>(Source<K, V> source, byte[] lower, byte[] upper, boolean 
 
     @Override
     public Stream<K> keys() {
-        return stream(this::keyOf);
+        return stream((key, value) -> source.format().decodeKey(key));
     }
 
     @Override
     public Stream<V> values() {
-        return stream(this::valueOf);
+        return stream((key, value) -> value.get());
     }
 
     @Override
     public Stream<Map.Entry<K, V>> entries() {
-        return stream(row -> Map.entry(keyOf(row), valueOf(row)));
+        return stream((key, value) -> Map.entry(source.format().decodeKey(key), value.get()));
     }
 
-    private K keyOf(Map.Entry<byte[], byte[]> row) {
-        return source.format().decodeKey(row.getKey());
+    private <T> Optional<T> next(RowCursor cursor, BiFunction<byte[], Supplier<V>, T> decode) {
+        CallControl control = source.guard().control;
+        for (Map.Entry<byte[], byte[]> pair = control.next(cursor); pair != null; pair = control.next(cursor)) {
+            Supplier<V> value = source.values().apply(pair);
+            if (value != null) {
+                return Optional.of(decode.apply(pair.getKey(), value));
+            }
+        }
+        return Optional.empty();
     }
 
-    private V valueOf(Map.Entry<byte[], byte[]> row) {
-        return source.format().values.decode(row.getValue(), source.version());
-    }
-
-    private <T> Stream<T> stream(Function<Map.Entry<byte[], byte[]>, T> decode) {
+    private <T> Stream<T> stream(BiFunction<byte[], Supplier<V>, T> decode) {
         RowCursor cursor = source.rows().scan(lower, upper, isDescending);
         return StreamSupport.stream(
                 new Spliterators.AbstractSpliterator<T>(Long.MAX_VALUE, Spliterator.ORDERED) {
                     @Override
                     public boolean tryAdvance(Consumer<? super T> action) {
-                        Optional<T> next = source.guard()
-                                .run(() -> Optional.ofNullable(
-                                                source.guard().control.next(cursor))
-                                        .map(decode));
+                        Optional<T> next = source.guard().run(() -> next(cursor, decode));
                         next.ifPresent(action);
                         return next.isPresent();
                     }

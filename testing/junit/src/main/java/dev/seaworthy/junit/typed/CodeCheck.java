@@ -2,6 +2,7 @@ package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.junit.typed.CompiledMethod.Call;
 import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.Index;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.codec.Reflection;
@@ -193,6 +194,13 @@ final class CodeCheck {
             Object declaration = Reflection.call(() -> field.get(null));
             if (declaration instanceof Table<?, ?> table) {
                 visitData(route, true, table.keyType(), table.valueType());
+            } else if (declaration instanceof Index<?, ?, ?> index) {
+                visitData(
+                        route,
+                        true,
+                        index.keyType(),
+                        index.table().keyType(),
+                        index.table().valueType());
             } else if (declaration instanceof Topic<?> topic) {
                 visitData(route, false, topic.eventType());
             }

@@ -1,0 +1,118 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.store.Rows;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The replies to the commands with an idempotency key, as one transaction sees them.
+ *
+ * <p>Each new key deletes a few expired ones, so no timer is needed. A key is never deleted early: when the keys have
+ * used up their memory, new ones are refused.
+ */
+record IdempotencyKeys(Retention retention, OpenTransaction tx) {
+    /** By key: when it expires (64 bits), the digest of its call (128), and the reply without its position. */
+    private static final TableFormat<String, String> REPLIES = TableFormat.own("#keys", String.class);
+
+    /** The same keys, after the time at which they expire. Each value is the size of both rows. */
+    private static final TableFormat<Expiry, Long> EXPIRIES =
+            new TableFormat<>(Table.of("#expiries", Expiry.class, Long.class));
+
+    /** Its only row is the sum of those sizes. */
+    private static final TableFormat<String, Long> TOTAL = TableFormat.own("#keyBytes", Long.class);
+
+    private static final int HEADER_BYTES = 3 * Long.BYTES;
+    private static final int DELETED_PER_KEY_MAX = 16;
+
+    /** @param bytesMax 0 for the default, which depends on where the tables are */
+    record Retention(long millis, long bytesMax) {
+        static final Retention DEFAULT = new Retention(Duration.ofDays(1).toMillis(), 0);
+    }
+
+    private record Expiry(long epochMillis, String key) {}
+
+    /**
+     * The reply that makes running the rules unnecessary; null if the key is new.
+     *
+     * @throws LimitExceededException if it is new, and there is no memory for it
+     */
+    byte[] replyTo(Request request, long position) {
+        byte[] row = tx.read(REPLIES.encodeKey(request.key()));
+        if (row == null || ByteBuffer.wrap(row).getLong() <= now()) {
+            requireMemory();
+            return null;
+        } else if (!Arrays.equals(row, Long.BYTES, HEADER_BYTES, digestOf(request), 0, 2 * Long.BYTES)) {
+            return Reply.ofRefusal(
+                    position, Reply.REFUSED, "its idempotency key was used for another call: choose a new key");
+        }
+        return Reply.withPosition(position, Arrays.copyOfRange(row, HEADER_BYTES, row.length));
+    }
+
+    private long now() {
+        return tx.now().toEpochMilli();
+    }
+
+    /** Empty components of later versions are omitted, so an upgrade keeps the digest. */
+    static byte[] digestOf(Request request) {
+        Digest digest = new Digest()
+                .add(new Request(request.invocation())
+                        .encode(Decoder.ANY_VERSION)
+                        .bytes());
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(digest.high())
+                .putLong(digest.low())
+                .array();
+    }
+
+    private void requireMemory() {
+        long bytesMax =
+                retention.bytesMax() > 0 ? retention.bytesMax() : tx.rows().base() == null ? 64L << 20 : 16L << 30;
+        if (tx.get(TOTAL, "").orElse(0L) >= bytesMax && expired(1).isEmpty()) {
+            throw new LimitExceededException(
+                    "the memory for idempotency keys, which Service.withKeyRetention sets,", bytesMax, "bytes");
+        }
+    }
+
+    private List<Expiry> expired(int countMax) {
+        return new TableScan<>(tx.sourceOf(EXPIRIES))
+                .before(new Expiry(now() + 1, ""))
+                .keys()
+                .limit(countMax)
+                .toList();
+    }
+
+    /**
+     * @param digest that of the call before the rules have run, because they may change an array among its arguments
+     */
+    void store(String key, byte[] digest, byte[] reply) {
+        byte[] earlier = tx.read(REPLIES.encodeKey(key));
+        if (earlier != null) {
+            delete(new Expiry(ByteBuffer.wrap(earlier).getLong(), key));
+        }
+        expired(DELETED_PER_KEY_MAX).forEach(this::delete);
+        Expiry expiry = new Expiry(now() + retention.millis(), key);
+        byte[] rest = Reply.withoutPosition(reply);
+        byte[] row = ByteBuffer.allocate(HEADER_BYTES + rest.length)
+                .putLong(expiry.epochMillis())
+                .put(digest)
+                .put(rest)
+                .array();
+        byte[] expiryKey = EXPIRIES.encodeKey(expiry);
+        long bytes = row.length + 2L * (expiryKey.length + Rows.OVERHEAD_BYTES);
+        tx.write(REPLIES.encodeKey(key), row);
+        tx.write(expiryKey, EXPIRIES.values.encode(bytes, 1));
+        tx.add(TOTAL, "", bytes);
+    }
+
+    private void delete(Expiry expiry) {
+        tx.add(TOTAL, "", -tx.get(EXPIRIES, expiry).orElse(0L));
+        tx.write(EXPIRIES.encodeKey(expiry), null);
+        tx.write(REPLIES.encodeKey(expiry.key()), null);
+    }
+}

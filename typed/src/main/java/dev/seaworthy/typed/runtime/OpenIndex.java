@@ -1,0 +1,96 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.Scan;
+import dev.seaworthy.typed.store.Rows;
+import java.util.Arrays;
+import java.util.Map;
+
+/**
+ * An index as one transaction sees it.
+ *
+ * <p>An entry counts only if its row exists and still has that key. So an index whose function was changed by mistake,
+ * or whose table was salvaged, never yields a wrong row.
+ */
+record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
+    /** The beginnings of a row's entry before and after a write; null where it has none. */
+    record Change(OpenIndex<?, ?, ?> index, byte[] rowKey, byte[] before, byte[] after) {
+        /** The error if another row has the new key of a unique index; otherwise null. */
+        RejectedException conflict() {
+            return after == null || Arrays.equals(before, after) ? null : index.conflict(after, rowKey);
+        }
+
+        void apply() {
+            if (!Arrays.equals(before, after)) {
+                index.move(this);
+            }
+        }
+    }
+
+    /** Either row is null if it does not exist. */
+    Change changeOf(byte[] rowKey, V before, V after) {
+        return new Change(this, rowKey, format.prefixOf(before), format.prefixOf(after));
+    }
+
+    private RejectedException conflict(byte[] prefix, byte[] rowKey) {
+        byte[] holder = format.index.isUnique() ? holderOf(prefix) : null;
+        return holder == null || Arrays.equals(holder, rowKey)
+                ? null
+                : new RejectedException("another row has this key of the unique index " + format.name);
+    }
+
+    /** The key of the row that has this key of a unique index; null if none has. */
+    byte[] holderOf(byte[] prefix) {
+        byte[] value = tx.read(prefix);
+        byte[] rowKey = value == null ? null : format.rowKeyOf(prefix, prefix, value);
+        return rowKey == null || rowAt(tx.rows(), prefix, rowKey) == null ? null : rowKey;
+    }
+
+    private void move(Change change) {
+        byte[] rowKey = change.rowKey();
+        if (change.before() != null) {
+            byte[] key = format.entryKey(change.before(), rowKey);
+            // Until a unique index is filled, the entry can be that of a duplicate.
+            if (Arrays.equals(tx.read(key), format.entryValue(rowKey))) {
+                tx.write(key, null);
+            }
+        }
+        if (change.after() != null) {
+            tx.write(format.entryKey(change.after(), rowKey), format.entryValue(rowKey));
+        }
+    }
+
+    /** Null unless the row exists, and has this index key. */
+    private V rowAt(Rows rows, byte[] prefix, byte[] rowKey) {
+        byte[] stored = tx.guard.control.fromDatabase(() -> rows.get(rowKey));
+        tx.guard.control.onRead(rowKey, stored);
+        V row = stored == null ? null : format.table.values.decode(stored, tx.version());
+        return Arrays.equals(format.prefixOf(row), prefix) ? row : null;
+    }
+
+    Scan<K, V> find(I key) {
+        byte[] prefix = format.keys.encodeKey(key);
+        Rows rows = tx.rows();
+        if (format.index.isUnique()) {
+            byte[] holder = holderOf(prefix);
+            TableScan.Source<K, V> table = tx.sourceOf(format.table);
+            return holder == null
+                    ? new TableScan<>(table, format.table.prefix, format.table.prefix, false)
+                    : new TableScan<>(table, holder, Rows.successor(holder), false);
+        }
+        return new TableScan<>(new TableScan.Source<>(format.table.under(prefix), rows, tx.guard, entry -> {
+            V row = rowAt(rows, prefix, format.rowKeyOf(prefix, entry.getKey(), entry.getValue()));
+            return row == null ? null : () -> row;
+        }));
+    }
+
+    Scan<I, Map.Entry<K, V>> scan() {
+        Rows rows = tx.rows();
+        return new TableScan<>(new TableScan.Source<>(format.keys, rows, tx.guard, entry -> {
+            byte[] prefix = format.keys.encodeKey(format.keys.decodeKey(entry.getKey()));
+            byte[] rowKey = format.rowKeyOf(prefix, entry.getKey(), entry.getValue());
+            V row = rowAt(rows, prefix, rowKey);
+            return row == null ? null : () -> Map.entry(format.table.decodeKey(rowKey), row);
+        }));
+    }
+}
