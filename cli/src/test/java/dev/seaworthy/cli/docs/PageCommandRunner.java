@@ -59,8 +59,9 @@ final class PageCommandRunner implements AutoCloseable {
             Map.entry("user grant-role ann web", "AuthCommandTest"),
             Map.entry("auth enable", "AuthCommandTest"),
             Map.entry("put web/greeting hello --user ann:PASSWORD", "AuthCommandTest"),
-            // It needs a member that has halted.
+            // They need a split brain.
             Map.entry("snapshot save halted-side --allow-stale --data data", "RestoredMachinesTest"),
+            Map.entry("snapshot save running-side --allow-stale --endpoints ...", "RestoredMachinesTest"),
             // Knossos is not on the class path.
             Map.entry("check --checker knossos history.edn", "CheckCommandTest"),
             Map.entry("check --checker knossos --classpath /opt/knossos/* history.edn", "CheckCommandTest"),
