@@ -36,7 +36,7 @@ class DependencyRulesTest {
             entry("retry", Set.of()),
             entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry", "typed")),
             entry("typed", Set.of("engine", "storage", "client")),
-            entry("junit", Set.of("engine", "storage", "sim", "typed")),
+            entry("junit", Set.of("engine", "storage", "sim", "client", "typed")),
             entry("node", Set.of("engine", "storage")),
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
