@@ -6,6 +6,7 @@ import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.leveldb.LevelDbFirstUse;
 import dev.seaworthy.storage.leveldb.LevelDbGuard;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
+import dev.seaworthy.storage.leveldb.LevelDbIndexes;
 import dev.seaworthy.storage.leveldb.LevelDbLock;
 import dev.seaworthy.storage.leveldb.LevelDbOpener;
 import dev.seaworthy.storage.leveldb.LevelDbPageCache;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.fusesource.leveldbjni.JniDBFactory;
@@ -409,10 +411,20 @@ public final class LevelDbStore implements OrderedStore {
         }
     }
 
+    /**
+     * Verifies the index blocks of all tables, and returns what verifies them for reads.
+     *
+     * @param clock monotonic, in nanoseconds
+     * @throws DamagedStoreException for the first that is damaged
+     */
+    public LevelDbIndexes verifyIndexes(LongSupplier clock) throws IOException {
+        return new LevelDbIndexes(directory, guard, clock);
+    }
+
     /** Pins the present contents. May be called by any thread while the store is open. */
-    public LevelDbSnapshot snapshot() {
+    public LevelDbSnapshot snapshot(LevelDbIndexes indexes) {
         requireUsable();
-        return new LevelDbSnapshot(db, this::readFailure);
+        return new LevelDbSnapshot(db, indexes, this::readFailure);
     }
 
     @Override

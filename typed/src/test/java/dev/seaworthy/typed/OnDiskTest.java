@@ -22,6 +22,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -145,7 +146,7 @@ class OnDiskTest {
 
     /** LevelDB does not verify the index of a table, and would look for rows in the wrong block. */
     @Test
-    void damagedIndexOfATableIsFoundByTheScrubAndTheNextStart() throws Exception {
+    void damagedIndexOfATableIsFoundByReadsAndTheNextStart() throws Exception {
         box.command(tx -> IntStream.range(100, 200).forEach(i -> tx.put(TEXTS, "key" + i, "x".repeat(200))));
         box.query(tx -> {});
         database.close();
@@ -158,8 +159,13 @@ class OnDiskTest {
             file.write('p');
         }
 
-        assertTrue(DataCorruption.in(assertThrows(StoreException.class, this::scrub))
-                .isPresent());
+        // An index is trusted for a moment after it was verified.
+        long begunNanos = System.nanoTime();
+        assertFails("index block", () -> {
+            while (System.nanoTime() - begunNanos < Duration.ofSeconds(10).toNanos()) {
+                box.query(tx -> tx.get(TEXTS, "key199"));
+            }
+        });
         database.close();
         assertTrue(DataCorruption.in(assertThrows(StoreException.class, this::open))
                 .isPresent());

@@ -4,6 +4,7 @@ import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,6 +32,8 @@ public final class LevelDbGuard {
     private long writtenBytes;
     private boolean due = true;
     private boolean compactsManually;
+    private boolean verifiesDeletedTables;
+    private long filesVersion;
     private boolean closed;
 
     /**
@@ -152,10 +155,36 @@ public final class LevelDbGuard {
             writtenBytes = 0;
             // LevelDB reports an error before it deletes files because of it.
             due = infoLog.read();
+            filesVersion++;
+            for (Path spare : deleted) {
+                verifyDeleted(spare);
+            }
             if (infoLog.failure() == null) {
                 for (Path spare : deleted) {
                     Files.deleteIfExists(spare);
                 }
+            }
+        }
+    }
+
+    /** Makes the store fail if a compaction has read a table whose index is damaged: it may have skipped rows. */
+    synchronized void verifyDeletedTables() {
+        verifiesDeletedTables = true;
+    }
+
+    /** A number that changes when LevelDB has finished or deleted a table. */
+    synchronized long filesVersion() throws IOException {
+        checkForErrors();
+        return filesVersion;
+    }
+
+    private void verifyDeleted(Path spare) throws IOException {
+        if (verifiesDeletedTables
+                && LevelDbPairs.TABLE.matcher(spare.getFileName().toString()).matches()) {
+            try (RandomFile table = RandomFile.forReading(spare)) {
+                LevelDbPairs.verifyIndex(LevelDbHardLinks.original(spare), table);
+            } catch (DamagedStoreException e) {
+                infoLog.onDamage("Corruption: " + e.getMessage());
             }
         }
     }

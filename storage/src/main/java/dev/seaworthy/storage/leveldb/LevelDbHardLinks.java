@@ -105,6 +105,16 @@ public final class LevelDbHardLinks {
                 && Files.exists(file.resolveSibling(ownName(name)));
     }
 
+    static Path secondName(Path file) {
+        return file.resolveSibling(spareOf(file.getFileName().toString()));
+    }
+
+    /** The name that LevelDB gave a file. */
+    static Path original(Path file) {
+        String name = file.getFileName().toString();
+        return isSpare(name) ? file.resolveSibling(ownName(name)) : file;
+    }
+
     private static void link(Path directory, String name) throws IOException {
         try {
             Files.createLink(directory.resolve(spareOf(name)), directory.resolve(name));

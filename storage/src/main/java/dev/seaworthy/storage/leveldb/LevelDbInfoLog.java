@@ -98,7 +98,7 @@ final class LevelDbInfoLog implements AutoCloseable {
         } else if (failed.matches()) {
             // LevelDB waits after every error, also after one that is known and will pass.
             if (!message.startsWith("MANIFEST") && failed.group(1).startsWith("Corruption: ")) {
-                damage = damage == null ? failed.group(1) : damage;
+                onDamage(failed.group(1));
             } else if (!message.startsWith("Waiting") || shortage == null) {
                 fail(failed.group(1));
             }
@@ -119,6 +119,11 @@ final class LevelDbInfoLog implements AutoCloseable {
         } else {
             fail(reason);
         }
+    }
+
+    /** Records damage that a compaction has met. */
+    void onDamage(String reason) {
+        damage = damage == null ? reason : damage;
     }
 
     private void fail(String reason) {

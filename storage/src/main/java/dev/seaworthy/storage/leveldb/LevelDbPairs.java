@@ -1,10 +1,8 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.records.RecordChecksum;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -28,7 +26,7 @@ import java.util.zip.CRC32C;
  */
 public final class LevelDbPairs {
     private static final Pattern LOG = Pattern.compile(".*\\d+\\.log(?:\\.spare|\\.cut-(\\d{1,9})(?:\\..*)?)?");
-    private static final Pattern TABLE = Pattern.compile("\\d+\\.sst(\\.spare)?");
+    static final Pattern TABLE = Pattern.compile("\\d+\\.sst(\\.spare)?");
     private static final int FOOTER_BYTES = 48;
     private static final int TRAILER_BYTES = 5;
     private static final int PUT = 1;
@@ -121,31 +119,18 @@ public final class LevelDbPairs {
     }
 
     /**
-     * Verifies the index block of each table of an open store. LevelDB's library never does, and with a damaged one it
-     * looks for keys in the wrong block. A table that is being written has no footer yet, and is skipped.
+     * Verifies the index block of a table.
      *
-     * @throws DamagedStoreException for the first that is wrong
+     * @return false if the table has no footer, because it is still being written
+     * @throws DamagedStoreException if the block is damaged
      */
-    public static void verifyIndexes(Path store) throws IOException {
-        for (Path file : Folders.list(store)) {
-            if (file.getFileName().toString().endsWith(".sst")) {
-                try (RandomFile table = RandomFile.forReading(file)) {
-                    verifyIndex(file, table);
-                } catch (IOException e) {
-                    // A compaction may have deleted it, or have cut off the unused end of a new one.
-                    if (Files.exists(file) && !(e instanceof EOFException)) {
-                        throw e;
-                    }
-                }
-            }
-        }
-    }
-
-    private static void verifyIndex(Path file, RandomFile table) throws IOException {
+    static boolean verifyIndex(Path file, RandomFile table) throws IOException {
         long footerAt = table.size() - FOOTER_BYTES;
-        ByteBuffer footer = footerAt < 0 ? null : ByteBuffer.wrap(table.readFully(footerAt, FOOTER_BYTES));
-        if (footer == null || !hasMagic(footer)) {
-            return;
+        // LevelDB may cut off the unused end of a new table meanwhile. The footer then stays zero.
+        ByteBuffer footer = ByteBuffer.allocate(FOOTER_BYTES);
+        table.read(Math.max(0, footerAt), footer.array(), 0, FOOTER_BYTES);
+        if (!hasMagic(footer)) {
+            return false;
         }
         try {
             Block unusedMetadata = Block.read(footer);
@@ -153,9 +138,21 @@ public final class LevelDbPairs {
             if (readSound(table, index) == null) {
                 throw new DamagedStoreException(file, index.offset(), "the index block has a wrong checksum", null);
             }
+            return true;
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new DamagedStoreException(file, footerAt, "the footer cannot be read", null);
         }
+    }
+
+    /** The keys of the first and the last block of a table, in order and without tags; none if one is damaged. */
+    static List<byte[]> outerKeys(RandomFile table) throws IOException {
+        List<Block> blocks = indexedBlocks(table);
+        List<byte[]> keys = new ArrayList<>();
+        Visitor collector = (key, value, at) -> keys.add(Arrays.copyOf(key, key.length - Long.BYTES));
+        boolean isSound = !blocks.isEmpty()
+                && visitBlock(table, blocks.get(0), collector)
+                && visitBlock(table, blocks.get(blocks.size() - 1), collector);
+        return isSound ? keys : List.of();
     }
 
     private static boolean hasMagic(ByteBuffer footer) {

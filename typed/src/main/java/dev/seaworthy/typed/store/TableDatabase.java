@@ -8,7 +8,8 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
-import dev.seaworthy.storage.leveldb.LevelDbPairs;
+import dev.seaworthy.storage.leveldb.LevelDbIndexes;
+import dev.seaworthy.storage.leveldb.LevelDbProvider;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,16 +35,14 @@ public final class TableDatabase {
     /** Written only with this object's lock. */
     private final LevelDbStore store;
 
-    private final Path folder;
+    private final LevelDbIndexes indexes;
     private final WriteBufferBudget budget;
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
 
-    private TableDatabase(Path folder, WriteBufferBudget budget) {
-        this.folder = folder;
-        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
-        // refuses a database that ends before its log begins.
-        store = LevelDbStore.openCutting(folder, OPTIONS);
+    private TableDatabase(LevelDbStore store, LevelDbIndexes indexes, WriteBufferBudget budget) {
+        this.store = store;
+        this.indexes = indexes;
         this.budget = budget;
     }
 
@@ -53,9 +52,19 @@ public final class TableDatabase {
         if (Files.notExists(folder) || Directories.isEmpty(folder)) {
             create(folder);
         }
-        TableDatabase database = new TableDatabase(folder, budget);
+        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
+        // refuses a database that ends before its log begins.
+        LevelDbStore store = LevelDbStore.openCutting(folder, OPTIONS);
+        TableDatabase database;
         try {
-            LevelDbPairs.verifyIndexes(folder);
+            // A simulated LevelDB verifies its indexes itself, and must not depend on the time.
+            boolean isSimulated = folder.getFileSystem() instanceof LevelDbProvider;
+            database = new TableDatabase(store, store.verifyIndexes(isSimulated ? () -> 0 : System::nanoTime), budget);
+        } catch (IOException | RuntimeException e) {
+            store.close();
+            throw e;
+        }
+        try {
             Checkpoints.importInto(database, directory);
             return database;
         } catch (IOException | RuntimeException e) {
@@ -134,10 +143,7 @@ public final class TableDatabase {
     }
 
     /** Reads a page from a key on, and returns the key after it; empty at the end. Begins with an empty key. */
-    public Optional<byte[]> scrub(byte[] from) throws IOException {
-        if (from.length == 0) {
-            LevelDbPairs.verifyIndexes(folder);
-        }
+    public Optional<byte[]> scrub(byte[] from) {
         try (LevelDbSnapshot view = snapshot()) {
             List<Map.Entry<byte[], byte[]>> page =
                     view.from(from.length == 0 ? State.HEADER_KEY : from, SCRUBBED_ROWS_MAX);
@@ -148,7 +154,7 @@ public final class TableDatabase {
     }
 
     public LevelDbSnapshot snapshot() {
-        return store.snapshot();
+        return store.snapshot(indexes);
     }
 
     public synchronized void close() {
