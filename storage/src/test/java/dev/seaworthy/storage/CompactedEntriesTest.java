@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
@@ -63,6 +64,24 @@ class CompactedEntriesTest {
                     .mapToObj(index -> new LogEntry(index, 1, EntryKind.COMMAND, new byte[ENTRY_BYTES]))
                     .toList();
             directory.log().write(new StorageBatch(first, new HardState(1, null, 0, false), 0, null, entries));
+        }
+    }
+
+    @Test
+    void sidesOfASplitBrainAreNotReadTogether(@TempDir Path other) {
+        fillAndCompact(LogStoreKind.SEGMENTS);
+        DataDirectory.init(other, IDENTITY, LogModel.CONFIGURATION, LogStoreKind.SEGMENTS);
+        try (DataDirectory halted = DataDirectory.open(other, IDENTITY)) {
+            HardState verdict = new HardState(1, null, 0, false, HaltCode.SPLIT_BRAIN);
+            halted.log().write(new StorageBatch(1, verdict, 0, null, List.of()));
+        }
+
+        for (List<Path> sides : List.of(List.of(data, other), List.of(other, data))) {
+            try (Salvage both = Salvage.ofStopped(sides.get(0), sides.subList(1, 2))) {
+                String refusal =
+                        assertThrows(StoreException.class, both::ofMember).getMessage();
+                assertTrue(refusal.contains("split brain"), refusal);
+            }
         }
     }
 

@@ -66,7 +66,11 @@ final class FoundEntries {
                 .flatMap(it -> it.values().stream())
                 .toList();
         for (Extent extent : extents) {
-            find(extent.term(), extent.last()).ifPresent(own -> requireSame(own.getValue(), extent, extent.last()));
+            Map.Entry<Long, Extent> own =
+                    terms.getOrDefault(extent.term(), new TreeMap<>()).floorEntry(extent.last());
+            if (own != null && own.getValue().last() >= extent.first()) {
+                requireSame(own.getValue(), extent, Math.min(own.getValue().last(), extent.last()));
+            }
         }
         extents.forEach(this::add);
         covered.addAll(other.covered);

@@ -2,6 +2,7 @@ package dev.seaworthy.storage.repair;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.storage.FileBlobStore;
 import dev.seaworthy.storage.Inspection;
@@ -56,6 +57,10 @@ final class FoundReplica {
     record Judged(FoundReplica found, Inspection opened) {
         boolean hasDiverged() {
             return opened.hardState() != null && opened.hardState().diverged();
+        }
+
+        boolean hasSplitBrain() {
+            return opened.hardState() != null && opened.hardState().halt() == HaltCode.SPLIT_BRAIN;
         }
     }
 

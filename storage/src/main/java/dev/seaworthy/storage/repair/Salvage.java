@@ -191,6 +191,11 @@ public final class Salvage implements AutoCloseable {
     private static IntactCopy bestCopy(Stream<FoundReplica.Judged> found, boolean ofMember) {
         List<FoundReplica.Judged> replicas = new ArrayList<>(found.toList());
         replicas.subList(1, replicas.size()).removeIf(FoundReplica.Judged::hasDiverged);
+        // The later term would win, and silently replace what the other side has committed.
+        if (replicas.size() > 1 && replicas.stream().anyMatch(FoundReplica.Judged::hasSplitBrain)) {
+            throw new StoreException("one of the directories has halted because of a split brain, so they may have"
+                    + " different histories: use only one of them");
+        }
         return FoundReplica.bestCopy(replicas, ofMember);
     }
 

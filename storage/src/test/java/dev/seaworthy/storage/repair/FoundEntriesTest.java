@@ -63,6 +63,7 @@ class FoundEntriesTest {
         StoreException refusal = assertThrows(StoreException.class, () -> found.addAll(found(ofTerm(3, 51, 55, 0))));
 
         assertTrue(refusal.getMessage().contains("entry 55 of term 3"), refusal.getMessage());
+        assertThrows(StoreException.class, () -> found(ofTerm(3, 51, 55, 0)).addAll(found));
     }
 
     @SafeVarargs
