@@ -231,7 +231,7 @@ final class FlowControlledWatchSession {
         List<Event> events = store.watchers().pollEvents(watch.watcher, inFragments ? 1 : budget.batchBytes());
         long largeBytes = limits.largeResponseBytes();
         long bytes = EventFragmenter.size(events, watch.options.previous(), largeBytes);
-        if (!events.isEmpty() && !budget.admits(this, bytes)) {
+        if (!events.isEmpty() && !isAdmitted(watch, bytes)) {
             watch.watcher.putBack(events, fromHistory);
             ready.addFirst(watch);
             return false;
@@ -246,6 +246,13 @@ final class FlowControlledWatchSession {
         }
         requeue(watch);
         return true;
+    }
+
+    /** Fragments need not wait for the pool of large responses, which a slow client may hold for minutes. */
+    private boolean isAdmitted(ActiveWatch watch, long bytes) {
+        long largeBytes = limits.largeResponseBytes();
+        return budget.admits(this, bytes)
+                || bytes > largeBytes && watch.options.fragments() && budget.admits(this, largeBytes);
     }
 
     private void sendFragments(ActiveWatch watch, List<Event> events, boolean fromHistory) {

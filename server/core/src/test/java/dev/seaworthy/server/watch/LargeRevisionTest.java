@@ -61,6 +61,14 @@ class LargeRevisionTest {
     }
 
     @Test
+    void fragmentsDoNotWaitForAnUnreadLargeResponse() {
+        watching("k", false);
+        Client client = watching("k", true);
+        deleteAll();
+        assertEquals(List.of(deleted(10, 12) + " ..."), client.take());
+    }
+
+    @Test
     void fragmentsNeedCreditAndNoOtherReplyComesBetweenThem() {
         Client client = watching("k2", true);
         deleteAll();
