@@ -11,8 +11,9 @@ public record SnapshotEvents(RaftCore core) {
     }
 
     /**
-     * A learner's state is wrong, and must be replaced although its log is complete. It gets no further entry, and so
-     * lacks the empty one that this appends. It gets the first snapshot that has that entry instead.
+     * A learner's state is wrong, and must be replaced although its log is complete. The leader stops sending it
+     * entries, and appends an empty one. The first snapshot that includes that entry is newer than the learner's log,
+     * so the learner installs it.
      *
      * @return the index of that entry; 0 if this replica cannot append it, or the member is no learner of it
      */

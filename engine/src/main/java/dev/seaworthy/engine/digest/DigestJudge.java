@@ -228,11 +228,11 @@ final class DigestJudge {
 
     private boolean halts(Sample sample, Kind kind) {
         Reporter from = sample.from();
-        boolean isCorrected = members.learners().contains(from.member)
+        boolean awaitsCorrection = members.learners().contains(from.member)
                 && (kind == Kind.STATE
                         || hasFinding(sample, it -> it.divergence().isOfState()))
                 && (from.correctionIndex == 0 || sample.window().lastIndex() < from.correctionIndex);
-        return from.policy.haltsOn(kind) && !isCorrected;
+        return from.policy.haltsOn(kind) && !awaitsCorrection;
     }
 
     /** Returns false if no majority agrees on a value that the sample can be compared with. */

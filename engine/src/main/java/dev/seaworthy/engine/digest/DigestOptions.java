@@ -7,7 +7,7 @@ import java.util.Objects;
  * How a replica checks its state: against those of others by digests, and against its checksums.
  *
  * @param intervalNanos the longest window in cluster time, and the time between two reports; the same on all members.
- *     With 0, the replica takes no part, like one of release 0.4.0
+ *     With 0, the replica takes no part, like one of release 0.4.0, and does not scrub
  * @param verifiesAtStart whether a server lets clients wait until a majority has confirmed its state
  * @param scrubNanos how often it reads all its stored state, in steps that are an interval apart; 0 for never
  */

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param recovering how many replicas may have lost acknowledged data, and do not vote until they have it again
  * @param stalled how many other replicas apply none of the entries that their groups have committed
  * @param divergences by group, what the replicas of this host know about any host; only groups that have some
- * @param damaged the groups whose last checkpoint on this host has failed its verification
+ * @param damaged the groups whose database on this host is damaged
  * @param disk {@code OK}, {@code STALLED} or {@code FULL}
  * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
  * @param incarnation that of the catalog's replica, which grows whenever the whole disk has lost acknowledged data

@@ -19,6 +19,9 @@ import java.util.Optional;
  * replicas that it removes are deleted. Not thread safe.
  */
 final class RequestedChanges {
+    /** With this roll call, the core checks everything else, and then refuses the change. */
+    private static final long UNANSWERED_ROLL_CALL = Long.MAX_VALUE;
+
     private record Requested(
             MembershipChange change, long rollCall, long askedNanos, ProposalOutcome.Listener listener) {}
 
@@ -56,36 +59,38 @@ final class RequestedChanges {
     }
 
     private boolean isDecided(long nowNanos, Requested next) {
-        List<Member> unconfirmed = unconfirmed(nowNanos, next);
-        // No member has answered the last of all roll calls, so the core checks everything else, and then refuses.
-        long rollCall = unconfirmed.isEmpty() ? next.rollCall() : Long.MAX_VALUE;
-        if (needsHaltingVoter(next.change().target())) {
+        Configuration target = next.change().target();
+        if (needsHaltingVoter(target)) {
             // No answer can change that, and waiting would delay the change that replaces this one.
             refuse(next, Reason.VOTERS_MISSING, "");
             return true;
         }
-        Admission admission = keepsOnlyDamaged(next.change().target())
+        List<Member> unconfirmed = unconfirmed(nowNanos, next);
+        long rollCall = unconfirmed.isEmpty() ? next.rollCall() : UNANSWERED_ROLL_CALL;
+        Admission admission = keepsOnlyDamaged(target)
                 ? new Admission(0, Reason.VOTERS_MISSING)
                 : core.onChangeMembership(nowNanos, next.change(), rollCall);
         if (admission.isAccepted()) {
-            accepted.add(admission.number(), next.change().target(), next.listener());
-        } else if (admission.refusal() == Reason.VOTERS_MISSING
-                && nowNanos - next.askedNanos()
-                        < Math.max(
-                                core.rollCallTimeoutNanos(next.change().target()),
-                                unconfirmed.isEmpty()
-                                        ? 0
-                                        : states.promotions().orElseThrow().timeoutNanos())) {
+            accepted.add(admission.number(), target, next.listener());
+        } else if (admission.refusal() != Reason.VOTERS_MISSING) {
+            refuse(next, admission.refusal(), detail(nowNanos, next, admission.refusal()));
+        } else if (nowNanos - next.askedNanos() < timeoutNanos(target, unconfirmed)) {
             return false;
-        } else if (admission.refusal() == Reason.VOTERS_MISSING && !unconfirmed.isEmpty()) {
+        } else if (unconfirmed.isEmpty()) {
+            refuse(next, Reason.VOTERS_MISSING, "");
+        } else {
             refuse(
                     next,
                     Reason.NOT_CAUGHT_UP,
                     "the digest of node " + unconfirmed.get(0).nodeId() + " has not agreed with those of the voters");
-        } else {
-            refuse(next, admission.refusal(), detail(nowNanos, next, admission.refusal()));
         }
         return true;
+    }
+
+    private long timeoutNanos(Configuration target, List<Member> unconfirmed) {
+        long forDigests =
+                unconfirmed.isEmpty() ? 0 : states.promotions().orElseThrow().timeoutNanos();
+        return Math.max(core.rollCallTimeoutNanos(target), forDigests);
     }
 
     private void refuse(Requested refused, Reason reason, String detail) {

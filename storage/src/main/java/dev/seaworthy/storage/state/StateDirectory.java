@@ -155,7 +155,12 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public void reserveIncoming(long bytes) throws NoSpaceException {
-        reserve(incoming(), bytes, budget.transferFloorBytes(), "");
+        String advice = Files.exists(damaged()) ? ", or delete " + damaged() : "";
+        reserve(incoming(), bytes, budget.transferFloorBytes(), advice);
+    }
+
+    private Path damaged() {
+        return root.resolve("damaged");
     }
 
     private void reserve(Path directory, long bytes, long floorBytes, String advice) throws NoSpaceException {
@@ -240,7 +245,7 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public Path installOverDamaged() throws IOException {
-        Path damaged = root.resolve("damaged");
+        Path damaged = damaged();
         delete(damaged);
         commitInstall();
         // Without a durable replacement, a missing database would be taken for an empty one.

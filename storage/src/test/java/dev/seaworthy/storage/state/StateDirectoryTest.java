@@ -3,6 +3,7 @@ package dev.seaworthy.storage.state;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.durable.Manifest.Item;
 import dev.seaworthy.engine.durable.NoSpaceException;
@@ -81,6 +82,18 @@ class StateDirectoryTest {
         files.install();
 
         assertEquals(1L << 29, budget.usableBytes());
+    }
+
+    @Test
+    void lackOfSpaceNamesTheDatabaseThatWasSetAside() throws IOException {
+        StateDirectory files = withIncoming(home);
+        Path damaged = files.installOverDamaged();
+        files.useBudget(new SpaceBudget(() -> 1, StorageLimits.DEFAULT));
+
+        String advice = assertThrows(NoSpaceException.class, () -> files.reserveIncoming(1 << 20))
+                .getMessage();
+
+        assertTrue(advice.contains("or delete " + damaged), advice);
     }
 
     @Test

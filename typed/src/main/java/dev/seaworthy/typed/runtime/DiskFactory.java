@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 
 /** Opens the databases of a service, and salvages a damaged one. Thread-safe. */
 public record DiskFactory(Definition definition, WriteBufferBudget budget) implements DurableStateMachine.Factory {
+    private static final int KEY_CHARACTERS_MAX = 100;
+
     @Override
     public DurableStateMachine open(Path directory) throws IOException {
         return DiskMachine.open(definition, directory, budget);
@@ -68,8 +70,14 @@ public record DiskFactory(Definition definition, WriteBufferBudget budget) imple
         String table = tableOf(key);
         return definition
                 .formatNamed(table)
-                .map(it -> table + "[" + it.decodeKey(key) + "]")
+                .map(it -> table + "[" + abbreviate(it.decodeKey(key).toString()) + "]")
                 .orElse(table);
+    }
+
+    private static String abbreviate(String key) {
+        return key.codePointCount(0, key.length()) <= KEY_CHARACTERS_MAX
+                ? key
+                : key.substring(0, key.offsetByCodePoints(0, KEY_CHARACTERS_MAX)) + "...";
     }
 
     private static String tableOf(byte[] key) {

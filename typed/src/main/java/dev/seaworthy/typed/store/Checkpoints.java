@@ -43,7 +43,7 @@ public final class Checkpoints {
 
     private Checkpoints() {}
 
-    /** Leaves damage for {@link #verify} to report, because only that makes a leader hand over. */
+    /** Leaves damage for {@link #verify} to report. */
     public static void write(LevelDbSnapshot stored, Path directory) throws IOException {
         try {
             copy(stored, directory);

@@ -14,6 +14,7 @@ import dev.seaworthy.storage.platform.OsErrorAdvice;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ import java.util.Optional;
 public final class SurvivingDatabase implements AutoCloseable {
     private static final int LOSSES_NAMED_MAX = 20;
 
+    /** A host sends the description in a gRPC status, which has at most 8 KiB after percent-encoding. */
+    private static final int LOSSES_BYTES_MAX = 1_800;
+
     private final StateFiles files;
     private final DurableStateMachine.Factory factory;
     private final ApplicationLimits limits;
@@ -48,7 +52,7 @@ public final class SurvivingDatabase implements AutoCloseable {
     private Condition condition = Condition.SOUND;
 
     /** The damaged database while the log rebuilds it; otherwise null. */
-    private Waiting waiting;
+    private SetAside waiting;
 
     /** Whether it lacks commands, so that later ones would meet the wrong state. */
     private boolean isBehind;
@@ -62,7 +66,7 @@ public final class SurvivingDatabase implements AutoCloseable {
         SALVAGED
     }
 
-    private record Waiting(long lastCommand, Condition condition) {}
+    private record SetAside(long lastCommand, Condition condition) {}
 
     private interface UserCall {
         void run() throws Exception;
@@ -138,10 +142,10 @@ public final class SurvivingDatabase implements AutoCloseable {
      */
     public void rebuildIfDamaged(boolean isLogComplete) throws IOException {
         if (!isLogComplete) {
-            requireOpen();
+            requireOpen("any commands after the end of the log");
         }
         if (condition != Condition.SOUND) {
-            waiting = new Waiting(isLogComplete ? 0 : lastCommand(), condition);
+            waiting = new SetAside(isLogComplete ? 0 : lastCommand(), condition);
             closeDatabase();
             Files.move(files.current(), files.incoming());
             beginEmpty();
@@ -150,16 +154,17 @@ public final class SurvivingDatabase implements AutoCloseable {
 
     /** A snapshot says that it was synced up to this command. */
     public void requireCommand(long index) throws IOException {
-        requireOpen();
+        requireOpen("all its content");
         if (!skipTo(index) && losses.isEmpty()) {
             requireAccepted("the database ends at entry " + lastCommand() + " instead of " + index
                     + ": it has lost files, or belongs to another state machine");
         }
     }
 
-    private void requireOpen() throws IOException {
+    /** @param loss what it costs if the database cannot be salvaged either */
+    private void requireOpen(String loss) throws IOException {
         if (database == null && !salvage()) {
-            losses.add("all its content");
+            losses.add(loss);
             requireAccepted(describe());
             files.delete(files.current());
             beginEmpty();
@@ -242,7 +247,11 @@ public final class SurvivingDatabase implements AutoCloseable {
         files.allocate(files.incoming(), List.of());
         boolean[] isSupported = {false};
         try {
-            files.reserveCopy(files.incoming(), /* mayFillDisk= */ false);
+            // A salvage may sort the readable rows in a second database.
+            files.reserveIncoming(2
+                    * files.list(files.current()).stream()
+                            .mapToLong(it -> Math.max(0, it.bytes()))
+                            .sum());
             call(() -> isSupported[0] = factory.salvage(files.current(), files.incoming(), losses::add));
         } finally {
             files.release(files.incoming());
@@ -265,9 +274,15 @@ public final class SurvivingDatabase implements AutoCloseable {
         if (losses.isEmpty()) {
             return damage;
         }
-        int unnamed = Math.max(0, losses.size() - LOSSES_NAMED_MAX);
+        int named = 1;
+        while (named < Math.min(losses.size(), LOSSES_NAMED_MAX)
+                && String.join("; ", losses.subList(0, named + 1)).getBytes(StandardCharsets.UTF_8).length
+                        <= LOSSES_BYTES_MAX) {
+            named++;
+        }
+        int unnamed = losses.size() - named;
         return damage + ". The log cannot rebuild it, so this is LOST: "
-                + String.join("; ", losses.subList(0, losses.size() - unnamed))
+                + String.join("; ", losses.subList(0, named))
                 + (unnamed == 0 ? "" : "; and " + unnamed + " more parts");
     }
 
