@@ -73,6 +73,10 @@ public final class LevelDbStore implements OrderedStore {
     private final LevelDbPageCache pageCache;
     private final FreeSpaceGuard space;
     private final TornTail tornTail;
+
+    /** Null unless snapshots verify them. */
+    private volatile LevelDbIndexes indexes;
+
     private boolean unsynced;
     private boolean closed;
     private boolean failed;
@@ -412,17 +416,17 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     /**
-     * Verifies the index blocks of all tables, and returns what verifies them for reads.
+     * Verifies the index blocks of all tables, and has later snapshots verify those that their reads use.
      *
      * @param clock monotonic, in nanoseconds
      * @throws DamagedStoreException for the first that is damaged
      */
-    public LevelDbIndexes verifyIndexes(LongSupplier clock) throws IOException {
-        return new LevelDbIndexes(directory, guard, clock);
+    public void verifyIndexes(LongSupplier clock) throws IOException {
+        indexes = new LevelDbIndexes(directory, guard, clock);
     }
 
     /** Pins the present contents. May be called by any thread while the store is open. */
-    public LevelDbSnapshot snapshot(LevelDbIndexes indexes) {
+    public LevelDbSnapshot snapshot() {
         requireUsable();
         return new LevelDbSnapshot(db, indexes, this::readFailure);
     }

@@ -31,7 +31,10 @@ public final class LevelDbSnapshot implements AutoCloseable {
     private final ReadOptions options;
     private boolean closed;
 
-    /** @param failures describes a failed read */
+    /**
+     * @param indexes null if they are not verified
+     * @param failures describes a failed read
+     */
     public LevelDbSnapshot(DB db, LevelDbIndexes indexes, Function<Exception, StoreException> failures) {
         this.indexes = indexes;
         this.db = db;
@@ -103,7 +106,9 @@ public final class LevelDbSnapshot implements AutoCloseable {
 
     private void verifyIndexes(byte[] from, byte[] to) {
         try {
-            indexes.verify(from, to);
+            if (indexes != null) {
+                indexes.verify(from, to);
+            }
         } catch (IOException e) {
             // A lack of file descriptors is no evidence of damage, and the next read tries again.
             if (!OsErrorAdvice.isShortage(e)) {

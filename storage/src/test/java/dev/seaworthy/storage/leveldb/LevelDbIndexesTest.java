@@ -29,7 +29,6 @@ class LevelDbIndexesTest {
     Path directory;
 
     private LevelDbStore store;
-    private LevelDbIndexes indexes;
     private long nowNanos;
 
     /** Each opening writes a table. */
@@ -41,7 +40,7 @@ class LevelDbIndexesTest {
             store.close();
             store = LevelDbStore.open(directory, OPTIONS);
         }
-        indexes = store.verifyIndexes(() -> nowNanos);
+        store.verifyIndexes(() -> nowNanos);
     }
 
     @AfterEach
@@ -51,7 +50,7 @@ class LevelDbIndexesTest {
 
     @Test
     void damageWhileTheStoreIsOpenFailsOnlyTheReadsThatItAffects() throws IOException {
-        try (LevelDbSnapshot view = store.snapshot(indexes)) {
+        try (LevelDbSnapshot view = store.snapshot()) {
             assertArrayEquals(VALUE, view.get(bytes("apple199")));
             damageIndex("apple");
             assertNull(store.get(bytes("apple199")), "LevelDB does not notice the damage");
@@ -67,7 +66,7 @@ class LevelDbIndexesTest {
     void tableThatWasWrittenLaterIsVerifiedToo() throws IOException {
         flush("quince");
         damageIndex("quince");
-        try (LevelDbSnapshot view = store.snapshot(indexes)) {
+        try (LevelDbSnapshot view = store.snapshot()) {
             assertThrows(DamagedStoreException.class, () -> view.get(bytes("quince199")));
         }
     }
@@ -88,7 +87,7 @@ class LevelDbIndexesTest {
                 store.flush();
             }
         });
-        try (LevelDbSnapshot view = store.snapshot(indexes)) {
+        try (LevelDbSnapshot view = store.snapshot()) {
             assertThrows(DamagedStoreException.class, () -> view.get(bytes("apple150")));
         }
     }

@@ -8,7 +8,6 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
-import dev.seaworthy.storage.leveldb.LevelDbIndexes;
 import dev.seaworthy.storage.leveldb.LevelDbProvider;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;
@@ -35,14 +34,14 @@ public final class TableDatabase {
     /** Written only with this object's lock. */
     private final LevelDbStore store;
 
-    private final LevelDbIndexes indexes;
     private final WriteBufferBudget budget;
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
 
-    private TableDatabase(LevelDbStore store, LevelDbIndexes indexes, WriteBufferBudget budget) {
-        this.store = store;
-        this.indexes = indexes;
+    private TableDatabase(Path folder, WriteBufferBudget budget) {
+        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
+        // refuses a database that ends before its log begins.
+        store = LevelDbStore.openCutting(folder, OPTIONS);
         this.budget = budget;
     }
 
@@ -52,19 +51,11 @@ public final class TableDatabase {
         if (Files.notExists(folder) || Directories.isEmpty(folder)) {
             create(folder);
         }
-        // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
-        // refuses a database that ends before its log begins.
-        LevelDbStore store = LevelDbStore.openCutting(folder, OPTIONS);
-        TableDatabase database;
+        TableDatabase database = new TableDatabase(folder, budget);
         try {
             // A simulated LevelDB verifies its indexes itself, and must not depend on the time.
-            boolean isSimulated = folder.getFileSystem() instanceof LevelDbProvider;
-            database = new TableDatabase(store, store.verifyIndexes(isSimulated ? () -> 0 : System::nanoTime), budget);
-        } catch (IOException | RuntimeException e) {
-            store.close();
-            throw e;
-        }
-        try {
+            database.store.verifyIndexes(
+                    folder.getFileSystem() instanceof LevelDbProvider ? () -> 0 : System::nanoTime);
             Checkpoints.importInto(database, directory);
             return database;
         } catch (IOException | RuntimeException e) {
@@ -154,7 +145,7 @@ public final class TableDatabase {
     }
 
     public LevelDbSnapshot snapshot() {
-        return store.snapshot(indexes);
+        return store.snapshot();
     }
 
     public synchronized void close() {
