@@ -137,6 +137,11 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-typed</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

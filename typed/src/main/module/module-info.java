@@ -7,6 +7,7 @@ open module dev.seaworthy.typed {
 
     exports dev.seaworthy.typed;
     exports dev.seaworthy.typed.codec;
+    exports dev.seaworthy.typed.outbox;
     exports dev.seaworthy.typed.runtime;
     exports dev.seaworthy.typed.store;
 }

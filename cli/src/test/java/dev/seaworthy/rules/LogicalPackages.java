@@ -21,6 +21,7 @@ final class LogicalPackages implements SliceAssignment {
             "kv.KvStore",
             "kv.StoreView",
             "kv.StoreBuilder",
+            "typed.Relay",
             "typed.Service",
             "typed.ServiceClient");
 

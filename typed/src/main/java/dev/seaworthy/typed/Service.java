@@ -55,7 +55,8 @@ public final class Service<S> {
      *
      * @param rules creates the rules for one call, on any thread, and must not use the transaction yet. They must be
      *     deterministic, and keep all state in tables
-     * @param others the tables, indexes and topics that are not in static fields of the rules or the interface
+     * @param others the tables, indexes, topics and outboxes that are not in static fields of the rules or the
+     *     interface
      * @throws IllegalArgumentException if a method, type, field or name is not supported; the message names it
      */
     public static <S> Service<S> of(Class<S> type, Function<Transaction, ? extends S> rules, Declaration... others) {
@@ -99,7 +100,7 @@ public final class Service<S> {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("the timeout of a call must be positive, not " + timeout);
         }
-        return new Service<>(type, definition.withCallTimeout(timeout), budget);
+        return new Service<>(type, definition.with(definition.options().withCallTimeout(timeout)), budget);
     }
 
     /**
@@ -117,6 +118,32 @@ public final class Service<S> {
                     "idempotency keys need a retention of 1 ms to 100 years and a positive size, not " + time + " and "
                             + bytesMax);
         }
-        return new Service<>(type, definition.withKeyRetention(time, bytesMax), budget);
+        return new Service<>(type, definition.with(definition.options().withKeyRetention(time, bytesMax)), budget);
+    }
+
+    /**
+     * The same service with another limit on the messages that wait in each outbox of a group; by default 64 MiB in
+     * memory, or 16 GiB on disk. While they exceed it, calls that send to that outbox are refused.
+     *
+     * @param bytesMax a message counts as its JSON and about 200 bytes
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public Service<S> withOutboxBytes(long bytesMax) {
+        if (bytesMax < 1) {
+            throw new IllegalArgumentException("an outbox needs a positive size, not " + bytesMax);
+        }
+        return new Service<>(type, definition.with(definition.options().withOutboxBytes(bytesMax)), budget);
+    }
+
+    /**
+     * The same service with a tracer for the runs of its rules, in place of any other. It does not see the commands of
+     * a cluster that release 0.5.0 has created, until that has its next {@link Version}.
+     */
+    public Service<S> withTracer(CallTracer tracer) {
+        return new Service<>(type, definition.with(definition.options().withTracer(tracer)), budget);
+    }
+
+    Definition definition() {
+        return definition;
     }
 }

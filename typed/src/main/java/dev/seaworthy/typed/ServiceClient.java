@@ -7,12 +7,12 @@ import dev.seaworthy.typed.runtime.Contract;
 import dev.seaworthy.typed.runtime.InvocationRecorder;
 import dev.seaworthy.typed.runtime.Request;
 import dev.seaworthy.typed.runtime.TimerAdministration;
+import dev.seaworthy.typed.runtime.Tracing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -40,15 +40,7 @@ public final class ServiceClient<S> {
      * @throws IllegalArgumentException if {@link Service#of} would refuse the interface
      */
     public static <S> ServiceClient<S> of(Class<S> type, StateMachineHandle handle) {
-        return new ServiceClient<>(
-                type,
-                new Caller(
-                        Contract.of(type),
-                        Objects.requireNonNull(handle, "handle"),
-                        new AtomicLong(),
-                        Request.ANY_TERM,
-                        false,
-                        null));
+        return new ServiceClient<>(type, Caller.of(Contract.of(type), Objects.requireNonNull(handle, "handle")));
     }
 
     /**
@@ -89,9 +81,7 @@ public final class ServiceClient<S> {
      * those whose events it has received.
      */
     public ServiceClient<S> nearest() {
-        return new ServiceClient<>(
-                type,
-                new Caller(caller.contract(), caller.handle(), caller.position(), caller.term(), true, caller.key()));
+        return viewWith(new Caller.View(view().term(), true, view().key(), view().tracing()));
     }
 
     /**
@@ -105,22 +95,14 @@ public final class ServiceClient<S> {
         if (term < 1) {
             throw new IllegalArgumentException("terms begin at 1, not at " + term);
         }
-        return new ServiceClient<>(
-                type,
-                new Caller(
-                        caller.contract(),
-                        caller.handle(),
-                        caller.position(),
-                        term,
-                        caller.readsNearest(),
-                        caller.key()));
+        return viewWith(new Caller.View(term, view().readsNearest(), view().key(), view().tracing()));
     }
 
     /**
      * A view for one command that may be repeated, also by another process. The first call with this key runs the
      * rules. A later one gets the same result or business error without running them, for as long as the key is
-     * {@linkplain Service#withKeyRetention retained}. One with another method or other arguments is {@code REFUSED}.
-     * Queries ignore the key.
+     * {@linkplain Service#withKeyRetention retained}. One with another method or other arguments is {@code REFUSED},
+     * and so is one of another {@link Transaction#caller} if the rules have read that. Queries ignore the key.
      *
      * @param key unique within the group, such as a UUID that the original caller has chosen
      * @throws IllegalArgumentException unless it has 1 to 256 characters
@@ -130,15 +112,20 @@ public final class ServiceClient<S> {
             throw new IllegalArgumentException(
                     "an idempotency key must have 1 to " + Request.KEY_LENGTH_MAX + " characters, not " + key.length());
         }
-        return new ServiceClient<>(
-                type,
-                new Caller(
-                        caller.contract(),
-                        caller.handle(),
-                        caller.position(),
-                        caller.term(),
-                        caller.readsNearest(),
-                        key));
+        return viewWith(new Caller.View(view().term(), view().readsNearest(), key, view().tracing()));
+    }
+
+    /** A view with a tracer for its calls, in place of any other. */
+    public ServiceClient<S> withTracer(CallTracer tracer) {
+        return viewWith(new Caller.View(view().term(), view().readsNearest(), view().key(), new Tracing(tracer)));
+    }
+
+    private Caller.View view() {
+        return caller.view();
+    }
+
+    private ServiceClient<S> viewWith(Caller.View view) {
+        return new ServiceClient<>(type, new Caller(caller.contract(), caller.handle(), caller.position(), view));
     }
 
     /**
@@ -173,8 +160,12 @@ public final class ServiceClient<S> {
 
     private TimerAdministration administration() {
         Contract contract = Contract.of(TimerAdministration.class);
-        return (TimerAdministration) contract.proxy(
-                new Caller(contract, caller.handle(), caller.position(), caller.term(), false, null)::await);
+        return (TimerAdministration)
+                contract.proxy(new Caller(
+                        contract,
+                        caller.handle(),
+                        caller.position(),
+                        new Caller.View(view().term(), false, null, Tracing.NONE))::await);
     }
 
     /** The log index of the newest state that this client and its views have seen; 0 before the first answer. */

@@ -10,7 +10,8 @@ import java.util.UUID;
 /**
  * All that one call of the rules may read and do. A command's writes, timers and events take effect together, unless it
  * throws a business error. A query sees the state after one command, and may use only {@link #get}, {@link #contains},
- * {@link #size}, {@code scan}, {@link #find}, {@link #isReady}, {@link #isScheduled} and {@link #version}.
+ * {@link #size}, {@code scan}, {@link #find}, {@link #isReady}, {@link #isScheduled}, {@link #caller} and
+ * {@link #version}.
  *
  * <p>Values are copied in both directions, collections that were read are unmodifiable, and nothing may be null. A key
  * takes at most 8 KiB, a value 16 MiB, and all effects of a call 64 MiB; beyond that, the call is refused. A failed
@@ -103,6 +104,14 @@ public interface Transaction {
      */
     <S> void schedule(String timerId, Duration delay, Class<S> service, ServiceAction<S> call);
 
+    /**
+     * The same at a time of the leader's wall clock, or at once if that has passed. Unlike a delay, that time does not
+     * move while the group has no leader: a timer whose time has passed meanwhile fires within 10 seconds.
+     */
+    default <S> void scheduleAt(String timerId, Instant time, Class<S> service, ServiceAction<S> call) {
+        schedule(timerId, Duration.between(now(), time), service, call);
+    }
+
     /** Cancels a timer, and returns whether it was pending. Also removes a {@link ParkedTimer}, which is not. */
     boolean cancel(String timerId);
 
@@ -111,6 +120,38 @@ public interface Transaction {
 
     /** Publishes an event to the subscribers of a topic. Has no effect before the topic's {@code since} version. */
     <E> void publish(Topic<E> topic, E event);
+
+    /**
+     * Adds a message to an outbox. It is delivered only if this call succeeds. Its JSON may have 512 KiB; beyond that,
+     * or if the outbox is {@linkplain Service#withOutboxBytes full}, the call is refused.
+     *
+     * @throws RejectedException before the outbox's {@code since} version
+     */
+    default <M> void send(Outbox<M> outbox, M message) {
+        throw new UnsupportedOperationException("this implementation of Transaction has no outboxes");
+    }
+
+    /**
+     * The same for a command, which another group executes exactly once, in a transaction of its own. While that group
+     * does not exist yet, or is unavailable, the command waits.
+     *
+     * @param ifRejected a command or an {@link OnTimer} method. This group calls it once, as a timer, if the other has
+     *     been deleted, or if the command has had no effect there because of a business error or a bug
+     * @throws IllegalArgumentException if the group's id is not positive, or unless each function makes one such call
+     * @throws RejectedException before the outbox's {@code since} version
+     */
+    default <S> void send(GroupOutbox<S> outbox, long groupId, ServiceAction<S> call, ServiceAction<S> ifRejected) {
+        throw new UnsupportedOperationException("this implementation of Transaction has no outboxes");
+    }
+
+    /**
+     * Who has sent this call: its user if authentication is enabled, otherwise the common name of its certificate. The
+     * servers' own handles are {@code root}; on hosts, that needs certificates that name the hosts. Empty in a timer,
+     * and for a client with neither.
+     */
+    default Optional<String> caller() {
+        return Optional.empty();
+    }
 
     /**
      * The {@link Version} that all replicas support; in a query, that of the last command. Behavior must depend on it

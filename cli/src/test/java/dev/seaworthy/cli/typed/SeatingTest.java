@@ -7,18 +7,23 @@ import dev.seaworthy.junit.SimulationTest;
 import dev.seaworthy.junit.Trial;
 import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.junit.typed.ServiceTest;
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.RaftServerBuilder;
+import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SeatingTest {
     private static final List<String> CUSTOMERS = List.of("ann", "annabel", "bob");
@@ -55,6 +60,33 @@ class SeatingTest {
     private static boolean hasEveryRow(Transaction tx) {
         return !tx.isReady(Seating.Rules.BY_CUSTOMER)
                 || tx.scan(Seating.Rules.BY_CUSTOMER).keys().count() == tx.size(Seating.Rules.BOOKINGS);
+    }
+
+    @Tag("e2e")
+    @Timeout(120)
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void indexIsFilledAlthoughNoClientWrites(boolean onDisk, @TempDir Path home) throws Exception {
+        AtomicReference<Service<?>> code = new AtomicReference<>(Seating.Unindexed.SERVICE);
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(home, 1, (id, server) -> {
+            RaftServerBuilder unused = onDisk
+                    ? server.durableStateMachine(code.get().onDisk())
+                    : server.stateMachine(code.get().inMemory());
+        })) {
+            long id = ServiceClient.of(Seating.First.class, cluster.server(1))
+                    .blocking()
+                    .book("ann", 1);
+            cluster.stop(1);
+            code.set(Seating.Rules.SERVICE);
+            Seating bookings =
+                    ServiceClient.of(Seating.class, cluster.restart(1)).blocking();
+
+            while (!bookings.isIndexed()) {
+                Thread.onSpinWait();
+            }
+
+            assertEquals(List.of(id), bookings.idsOf("ann"));
+        }
     }
 
     @Tag("e2e")

@@ -144,7 +144,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             return result;
         }
         sessions.advance(index, timeNanos);
-        if (!continuesChain || !entry.isPart() && !view.timers().isDue(entry.timerId(), timeNanos)) {
+        if (!continuesChain || !entry.isPart() && !isDue(entry.timerId(), timeNanos)) {
             return NOTHING;
         } else if (entry.isPart()) {
             view = view.withOutcomes(view.outcomes().after(entry));
@@ -152,6 +152,10 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             byte[] unused = applyOutcome(index, timeNanos, entry);
         }
         return APPLIED;
+    }
+
+    private boolean isDue(String timerId, long timeNanos) {
+        return timerId.equals(Evaluator.UPGRADE_TIMER) || view.timers().isDue(timerId, timeNanos);
     }
 
     /** The sessions still answer a repeated command. They must not store "void" as the answer of a new one. */

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Admission;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluationJob;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.EvaluationProbe;
@@ -74,7 +75,12 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
         if (!prefix.matches(proposed) || host.core().isHalted()) {
             return false;
         }
-        QueuedCall call = new QueuedCall(proposed, ApplicationCommand.decode(prefix.remove(proposed)), listener);
+        AuthenticatedRequest request = AuthenticatedRequest.decode(prefix.remove(proposed));
+        QueuedCall call = new QueuedCall(
+                request.caller().isEmpty() ? proposed : prefix.add(request.bytes()),
+                ApplicationCommand.decode(request.bytes()),
+                listener);
+        call.caller = request.caller();
         if (call.execute == null && !(call.command instanceof ApplicationCommand.FireTimers)) {
             return false;
         }
@@ -232,6 +238,10 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
 
         /** Timers fire in the order of their deadlines, so none may overtake one that a pending outcome schedules. */
         private void addDueTimers(int countMax) {
+            if (application.awaitsCall()) {
+                batch.add(new QueuedCall(TimerScheduler.AFTER_UPGRADE));
+                return;
+            }
             long horizonNanos = appender.horizonNanos();
             Iterator<TimerTable.Timer> timers = application.view().timers().iterator();
             for (int count = 0; count < countMax && timers.hasNext(); count++) {
@@ -255,7 +265,8 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 host.probe(EvaluationProbe.DUPLICATE_NOT_EVALUATED);
                 return null;
             }
-            return new Evaluator.Call(call.execute.command(), null, nextSeed(), call.timedOut);
+            byte[] request = new AuthenticatedRequest(call.caller, call.execute.command()).encode();
+            return new Evaluator.Call(request, null, nextSeed(), call.timedOut);
         }
 
         /** The process id is random, and differs between the groups of a host. */

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.digest.DigestSource;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -39,6 +40,16 @@ public interface HostedApplication extends StateMachine, DigestSource.Provider {
 
     /** Null if every replica must run every command. An installed snapshot may replace it. */
     Evaluator evaluator();
+
+    /** Adds the sender's name to a query, or to an encoded command of a session, if an evaluator will read it. */
+    default byte[] authenticate(String caller, byte[] request) {
+        return evaluator() == null ? request : new AuthenticatedRequest(caller, request).encode();
+    }
+
+    /** Whether the leader should fire the {@link Evaluator#UPGRADE_TIMER}. */
+    default boolean awaitsCall() {
+        return view().hasOutcomes() && evaluator().awaitsCall(view().version());
+    }
 
     ApplicationLimits limits();
 

@@ -13,6 +13,9 @@ final class QueuedCall {
     final ApplicationCommand command;
     final ProposalOutcome.Listener listener;
 
+    /** The authenticated sender; empty if there is none. */
+    String caller = "";
+
     /** Null unless it is a client's command. */
     final SessionCommand.Execute execute;
 

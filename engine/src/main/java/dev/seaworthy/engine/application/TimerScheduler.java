@@ -1,11 +1,14 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReplicaExtension;
 
 /** Proposes, on the leader, the entries that fire timers. One is under way at a time. */
 final class TimerScheduler implements ReplicaExtension {
+    static final TimerTable.Timer AFTER_UPGRADE = new TimerTable.Timer(0, Evaluator.UPGRADE_TIMER);
+
     private final HostedApplication application;
     private final byte[] command;
     private ExtensionHost host;
@@ -44,8 +47,13 @@ final class TimerScheduler implements ReplicaExtension {
 
     @Override
     public long nextDeadlineNanos() {
-        TimerTable.Timer first = application.view().timers().first();
-        if (first == null || proposing || !host.isReadyLeader()) {
+        if (proposing || !host.isReadyLeader()) {
+            return Long.MAX_VALUE;
+        }
+        TimerTable.Timer first = application.awaitsCall()
+                ? AFTER_UPGRADE
+                : application.view().timers().first();
+        if (first == null) {
             return Long.MAX_VALUE;
         }
         // An entry that fires nothing still records the cluster time for the next leader.

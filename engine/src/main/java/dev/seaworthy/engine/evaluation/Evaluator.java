@@ -9,6 +9,9 @@ import java.util.function.Consumer;
  * done by the {@link Task}s that it returns.
  */
 public interface Evaluator {
+    /** The id of a timer that is never scheduled, and fires when the evaluator {@link #awaitsCall}. */
+    String UPGRADE_TIMER = "$upgraded";
+
     /** The evaluator of a state machine; null if it has none. */
     static Evaluator of(Object machine) {
         return machine instanceof EvaluatingHandler handler ? handler.evaluator() : null;
@@ -20,6 +23,16 @@ public interface Evaluator {
     /** The last outcome with which this process has stored a schema; 0 if there is none. */
     long schemaIndex();
 
+    /** Whether work of this cluster version begins with the next call, so that it should not wait for a client. */
+    default boolean awaitsCall(int version) {
+        return false;
+    }
+
+    /** The last outcome that has changed an outbox in this process; 0 if there is none. */
+    default long outboxIndex() {
+        return 0;
+    }
+
     /** For how long a call may run without {@linkplain Task#progress progress}. */
     long timeoutNanos();
 
@@ -30,7 +43,7 @@ public interface Evaluator {
      */
     Batch begin(Basis basis, Consumer<CallFailure> failures);
 
-    /** Prepares to answer a query from the applied state. */
+    /** Prepares to answer a query, which is an encoded {@link AuthenticatedRequest}, from the applied state. */
     Query prepare(byte[] query, Consumer<CallFailure> failures);
 
     /**
@@ -44,7 +57,7 @@ public interface Evaluator {
     /**
      * A command or a timer.
      *
-     * @param request null for a timer
+     * @param request an encoded {@link AuthenticatedRequest}; null for a timer
      * @param timerId null for a command
      * @param seed of its random values
      * @param timedOut whether an earlier batch has given it up, so that it must fail without running

@@ -102,6 +102,11 @@ final class CoreEvents implements ServerObserver {
     }
 
     @Override
+    public void onOutboxChanged() {
+        listeners.ifPresent(it -> it.leadership().onOutboxChanged());
+    }
+
+    @Override
     public void onLeaderChanged(long leaderId, long term) {
         listeners.ifPresent(it -> it.onLeaderChanged(leaderId, term));
     }

@@ -26,6 +26,7 @@ import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.application.EvaluationRuntime;
 import dev.seaworthy.service.application.LeadershipNotifier;
 import dev.seaworthy.service.application.ListenerThread;
+import dev.seaworthy.service.group.CallerNames;
 import dev.seaworthy.service.group.GroupBackupsService;
 import dev.seaworthy.service.group.GroupRestorer;
 import dev.seaworthy.service.group.GroupsService;
@@ -222,12 +223,14 @@ public final class GroupServer implements AutoCloseable {
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
         HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
         ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), meters);
+        CallerNames callers = new CallerNames();
         Server server = GrpcEndpoints.listen(address, tls, settings.plaintextAnywhere, threads.clients(), limit, http)
                 .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
                 .intercept(meters.calls(
                         List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
-                .addService(guarded(new GroupsService(calls), wanted))
+                .addTransportFilter(callers)
+                .addService(ServerInterceptors.intercept(guarded(new GroupsService(calls), wanted), callers))
                 .addService(backups)
                 .build();
         listeners.start(server, address);

@@ -83,6 +83,11 @@ public class ForwardingEvaluator implements Evaluator {
     }
 
     @Override
+    public boolean awaitsCall(int version) {
+        return inner.awaitsCall(version);
+    }
+
+    @Override
     public long schemaIndex() {
         return inner.schemaIndex();
     }

@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.store.RowCursor;
 import dev.seaworthy.typed.store.Rows;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,10 @@ import java.util.Map;
  * continues. A task without a row begins at the next command or timer.
  */
 record BackgroundTasks(Definition definition, OpenTransaction tx) implements BackgroundTimers {
+    /** Any call begins the tasks of its version, so this one need not do anything. */
+    static final PendingTimer AFTER_UPGRADE =
+            new PendingTimer(0, "[\"$upgraded\",[]]".getBytes(StandardCharsets.UTF_8));
+
     private static final byte[] READY = {'1'};
 
     // One step delays the commands of its group, and is one outcome.
@@ -50,6 +55,14 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
                 continueFrom(DELETE, name, firstRow(TableFormat.prefixOf(name), tx));
             }
         });
+    }
+
+    @Override
+    public void $upgraded() {}
+
+    @Override
+    public void $adjustTimers() {
+        new WallClockTimers(tx).adjust();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.typed.store.State;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,17 +70,29 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         private final List<Effect> effectsOfLibrary = new ArrayList<>();
         private boolean isEarly;
 
+        /** Null unless the call is a message of another group that has not been executed before. */
+        private IncomingMessage incoming;
+
         Evaluation(Evaluator.Call call) {
             this.call = call;
         }
 
         byte[] run() {
-            byte[] request = begin();
+            AuthenticatedRequest authenticated = AuthenticatedRequest.decode(begin());
+            incoming = call.timerId() == null ? IncomingMessage.in(authenticated.bytes(), definition) : null;
+            byte[] request = incoming == null ? authenticated.bytes() : incoming.request();
+            Optional<Boolean> earlierAnswer = incoming == null
+                    ? Optional.empty()
+                    : new Outboxes(definition, newTransaction()).answerTo(incoming.from(), incoming.message());
             State before = state;
             Map<byte[], byte[]> ofLibrary = new TreeMap<>(changes);
-            ContainedCall contained = new ContainedCall(definition, control, request, call.timerId());
+            ContainedCall contained = new ContainedCall(
+                    definition, control, new AuthenticatedRequest(authenticated.caller(), request), call.timerId());
             Execution.Result result;
-            if (call.timedOut()) {
+            if (earlierAnswer.isPresent()) {
+                incoming = null;
+                result = Execution.Result.without(state, IncomingMessage.reply(0, earlierAnswer.get()), null);
+            } else if (call.timedOut()) {
                 // It was reported when it timed out.
                 result = contained.fail(state, Failures.timeout(definition, contained.method, call.timerId()));
             } else {
@@ -103,6 +117,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             if (contained.failure != null && call.timerId() != null) {
                 write(tx -> new ParkedTimers(tx).park(contained.failure, request));
             }
+            byte[] reply = incoming == null ? result.reply() : consume(contained, result.reply());
             state = new State(state.rows(), isEarly ? 0 : state.position(), state.version(), state.epochMillis());
             CallOutcome outcome = new CallOutcome(
                     contained.method,
@@ -116,11 +131,21 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                             ? result.effects()
                             : Stream.concat(effectsOfLibrary.stream(), result.effects().stream())
                                     .toList(),
-                    Reply.withoutPosition(result.reply()));
+                    Reply.withoutPosition(reply));
             byte[] bytes = outcome.encode();
             HeapGuard.requireRoomToApply(bytes.length);
             outcome.addTimersTo(changedTimers);
             return bytes;
+        }
+
+        /** Returns the reply for the relay, which repeats a message that has timed out. */
+        private byte[] consume(ContainedCall contained, byte[] reply) {
+            if (contained.failure != null && contained.failure.cause() == CallFailure.Cause.TIMEOUT) {
+                return reply;
+            }
+            boolean hadEffect = Reply.isResult(reply);
+            write(tx -> new Outboxes(definition, tx).onExecuted(incoming.from(), incoming.message(), hadEffect));
+            return IncomingMessage.reply(0, hadEffect);
         }
 
         /** Moves to the version and the time of the call, and returns its request. */
@@ -129,7 +154,10 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             long earliestMillis = state.epochMillis();
             if (call.timerId() != null) {
                 byte[] key = TableFormat.TIMERS.encodeKey(call.timerId());
-                PendingTimer timer = PendingTimer.decode(state.rows().get(key));
+                byte[] row = state.rows().get(key);
+                PendingTimer timer = row == null && call.timerId().equals(Evaluator.UPGRADE_TIMER)
+                        ? BackgroundTasks.AFTER_UPGRADE
+                        : PendingTimer.decode(row);
                 request = timer.request();
                 earliestMillis = Math.max(earliestMillis, timer.dueMillis());
                 write(tx -> tx.write(key, null));
@@ -137,7 +165,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             if (offersSchema) {
                 offersSchema = false;
                 schemas.rowToAdopt(state, basis.version(), definition.schemaText)
-                        .ifPresent(row -> write(tx -> tx.write(SchemaGuard.KEY, row)));
+                        .ifPresent(schema -> write(tx -> tx.write(SchemaGuard.KEY, schema)));
             }
             // The index is not known yet, and only matters in that it is not 0.
             state = new State(
@@ -157,8 +185,12 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             return request.refusal(isFirst, state, basis.term());
         }
 
+        private OpenTransaction newTransaction() {
+            return new OpenTransaction(definition, state, call.seed(), CallControl.NONE);
+        }
+
         private void write(Consumer<OpenTransaction> writer) {
-            OpenTransaction tx = new OpenTransaction(definition, state, call.seed(), CallControl.NONE);
+            OpenTransaction tx = newTransaction();
             writer.accept(tx);
             state = state.with(tx.rows());
             changes.putAll(tx.changes);

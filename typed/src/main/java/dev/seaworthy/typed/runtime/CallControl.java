@@ -116,7 +116,7 @@ class CallControl {
 
     /** The current call ends at its next use of the transaction, or if it waits for something. */
     synchronized void cancel(Definition definition) {
-        cancel(definition, definition.callTimeout);
+        cancel(definition, definition.options.callTimeout());
     }
 
     private void cancel(Definition definition, Duration grace) {

@@ -5,9 +5,13 @@ import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -18,15 +22,15 @@ import java.util.function.Consumer;
  * Sends the calls of one view of a client. Thread-safe.
  *
  * @param position the newest that the client has seen
- * @param key the idempotency key of its commands; null if there is none
  */
-public record Caller(
-        Contract contract,
-        StateMachineHandle handle,
-        AtomicLong position,
-        long term,
-        boolean readsNearest,
-        String key) {
+public record Caller(Contract contract, StateMachineHandle handle, AtomicLong position, View view) {
+    /** @param key the idempotency key of its commands; null if there is none */
+    public record View(long term, boolean readsNearest, String key, Tracing tracing) {}
+
+    public static Caller of(Contract contract, StateMachineHandle handle) {
+        return new Caller(contract, handle, new AtomicLong(), new View(Request.ANY_TERM, false, null, Tracing.NONE));
+    }
+
     /** Makes a call, and throws its failure with the stack of this thread. */
     public Object await(Invocation call) throws Exception {
         try {
@@ -45,36 +49,65 @@ public record Caller(
     /** The future fails only with a business error or a {@link CallFailedException}. */
     public CompletableFuture<Object> send(Invocation call) {
         ServiceMethod method = call.method();
+        Map<String, String> headers = new TreeMap<>();
+        CallTracer.Span span = view.tracing().begin(CallTracer.Side.CLIENT, method, headers);
+        headers.values().removeIf(Objects::isNull);
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
+        CompletableFuture<Reply> unused = sendWith(
+                        call, headers.isEmpty() || !view.tracing().sendsHeaders() ? Map.of() : headers)
+                .whenComplete((reply, failure) -> {
+                    Exception error = failure != null ? translate(method, failure) : errorIn(method, reply);
+                    if (reply != null) {
+                        position.accumulateAndGet(reply.position(), Math::max);
+                    }
+                    span.end(error);
+                    if (error == null) {
+                        outcome.complete(reply.result());
+                    } else {
+                        outcome.completeExceptionally(error);
+                    }
+                });
+        return outcome;
+    }
+
+    /** Null if the call has succeeded. */
+    private Exception errorIn(ServiceMethod method, Reply reply) {
+        return view.key() != null && Request.isRefusalOfForm(reply.failure())
+                ? new CallFailedException(
+                        Kind.REFUSED,
+                        method.name() + " was refused: idempotency keys need a cluster that has switched to"
+                                + " outcomes; see docs/embedders/versions.md",
+                        reply.failure())
+                : reply.failure();
+    }
+
+    private CompletableFuture<Reply> sendWith(Invocation call, Map<String, String> headers) {
+        ServiceMethod method = call.method();
         boolean isQuery = method.kind() == ServiceMethod.Kind.QUERY;
         Request.Encoded request;
         try {
-            request = new Request(call, term, contract.version() == 1 ? 0 : contract.version(), isQuery ? null : key)
-                    .encode(contract);
+            int firstVersion = contract.version() == 1 ? 0 : contract.version();
+            request =
+                    new Request(call, view.term(), firstVersion, isQuery ? null : view.key(), headers).encode(contract);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
                     new CallFailedException(Kind.REFUSED, method.name() + " was not sent: " + e.getMessage(), e));
         }
-        CompletableFuture<Object> outcome = new CompletableFuture<>();
-        CompletableFuture<Reply> unused = (isQuery ? query(method, request.bytes()) : execute(method, request))
-                .whenComplete((reply, failure) -> {
-                    if (failure != null) {
-                        outcome.completeExceptionally(translate(method, failure));
-                        return;
+        CompletableFuture<Reply> answer = isQuery ? query(method, request.bytes()) : execute(method, request);
+        return headers.isEmpty()
+                ? answer
+                : answer.thenCompose(reply -> {
+                    if (!Request.isRefusalOfForm(reply.failure())) {
+                        return CompletableFuture.completedFuture(reply);
                     }
-                    position.accumulateAndGet(reply.position(), Math::max);
-                    if (reply.failure() == null) {
-                        outcome.complete(reply.result());
-                    } else if (key != null && Request.isRefusalOfForm(reply.failure())) {
-                        outcome.completeExceptionally(new CallFailedException(
-                                Kind.REFUSED,
-                                method.name() + " was refused: idempotency keys need a cluster that has switched to"
-                                        + " outcomes; see docs/embedders/versions.md",
-                                reply.failure()));
-                    } else {
-                        outcome.completeExceptionally(reply.failure());
-                    }
+                    view.tracing().onHeadersRefused();
+                    return sendWith(asSent(method, request).invocation(), Map.of());
                 });
-        return outcome;
+    }
+
+    /** The caller may have changed its arguments meanwhile. */
+    private Request asSent(ServiceMethod method, Request.Encoded request) {
+        return Request.decode(contract, method.kind(), request.bytes(), contract.version());
     }
 
     private CompletableFuture<Reply> execute(ServiceMethod method, Request.Encoded request) {
@@ -90,10 +123,10 @@ public record Caller(
      * has.
      */
     private CompletableFuture<Reply> executeAfterUpgrade(ServiceMethod method, Request.Encoded first) {
-        // The caller may have changed its arguments meanwhile.
-        Invocation call = Request.decode(contract, method.kind(), first.bytes(), contract.version())
-                .invocation();
-        byte[] bytes = new Request(call, term, 0, key).encode(contract).bytes();
+        Request sent = asSent(method, first);
+        byte[] bytes = new Request(sent.invocation(), sent.term(), 0, sent.key(), sent.headers())
+                .encode(contract)
+                .bytes();
         return decoded(
                 method,
                 handle.execute(bytes, contract.version())
@@ -104,7 +137,7 @@ public record Caller(
     }
 
     private CompletableFuture<Reply> query(ServiceMethod method, byte[] query) {
-        if (!readsNearest) {
+        if (!view.readsNearest()) {
             return decoded(method, handle.query(query));
         }
         long seen = position.get();
@@ -125,7 +158,9 @@ public record Caller(
     private static CallFailedException translate(ServiceMethod method, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof StateMachineException ofHandle) {
+        if (cause instanceof CallFailedException notSent) {
+            return notSent;
+        } else if (cause instanceof StateMachineException ofHandle) {
             return new CallFailedException(ofHandle.kind(), method.name() + ": " + ofHandle.getMessage(), ofHandle);
         }
         return new CallFailedException(

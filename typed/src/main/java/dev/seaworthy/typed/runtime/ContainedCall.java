@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.storage.StoreException;
@@ -14,11 +15,12 @@ import java.util.concurrent.Semaphore;
  * use.
  */
 final class ContainedCall {
-
     private final Definition definition;
     private final CallControl control;
     private final byte[] request;
+    private final String caller;
     private final String timerId;
+    private boolean hasReadCaller;
 
     /** The method that the request names; empty if there is no such one. */
     final String method;
@@ -36,10 +38,11 @@ final class ContainedCall {
     }
 
     /** @param timerId null unless a timer makes the call */
-    ContainedCall(Definition definition, CallControl control, byte[] request, String timerId) {
+    ContainedCall(Definition definition, CallControl control, AuthenticatedRequest authenticated, String timerId) {
         this.definition = definition;
         this.control = control;
-        this.request = request;
+        request = authenticated.bytes();
+        caller = authenticated.caller();
         this.timerId = timerId;
         String name = Decoder.firstStringOf(request);
         method = definition.contractOf(name).methods().containsKey(name) ? name : "";
@@ -104,19 +107,23 @@ final class ContainedCall {
     }
 
     private Execution.Result executeOnce(State state, StateDigest seed, Request decoded) {
+        // Before the rules run, because they may change an array among their arguments.
+        byte[] digest = IdempotencyKeys.digestOf(decoded);
+        byte[] digestWithCaller = IdempotencyKeys.withCaller(digest, caller);
         OpenTransaction before = new OpenTransaction(definition, state, seed, control);
-        byte[] known = new IdempotencyKeys(definition.keyRetention, before).replyTo(decoded, state.position());
+        byte[] known = new IdempotencyKeys(definition.options.keyRetention(), before)
+                .replyTo(decoded.key(), digest, digestWithCaller, state.position());
         if (known != null) {
             return Execution.Result.without(state, known, null);
         }
-        byte[] digest = IdempotencyKeys.digestOf(decoded);
         Execution.Result result = execute(state, seed, decoded);
         if (failure != null) {
             // A repetition may succeed when the rules are corrected.
             return result;
         }
         OpenTransaction after = new OpenTransaction(definition, result.state(), seed, control);
-        new IdempotencyKeys(definition.keyRetention, after).store(decoded.key(), digest, result.reply());
+        new IdempotencyKeys(definition.options.keyRetention(), after)
+                .store(decoded.key(), hasReadCaller ? digestWithCaller : digest, result.reply());
         after.changes.putAll(result.changes());
         return new Execution.Result(
                 result.state().with(after.rows()),
@@ -128,8 +135,8 @@ final class ContainedCall {
     }
 
     private Execution.Result execute(State state, StateDigest seed, Request decoded) {
-        execution = new Execution(definition, state, seed, decoded.invocation());
-        Execution.Result result = execution.run(definition.rules, control);
+        execution = new Execution(definition, state, seed, decoded.invocation(), this::readCaller);
+        Execution.Result result = execution.runTraced(decoded.headers(), control);
         Exception thrown = result.thrown();
         if (thrown instanceof LimitExceededException
                 || thrown != null && decoded.invocation().method().isUnforeseen(thrown)) {
@@ -138,6 +145,11 @@ final class ContainedCall {
             failure = Failures.rejected(method, timerId, result.reply());
         }
         return result;
+    }
+
+    private String readCaller() {
+        hasReadCaller = true;
+        return caller;
     }
 
     /** The result of a call that does not run, or not to its end. */

@@ -1,14 +1,17 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.Index;
+import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.Retired;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -26,15 +29,15 @@ import java.util.stream.Stream;
 
 /** A service with its rules, tables and topics, checked. Thread-safe. */
 public final class Definition {
-    private static final List<Contract> BUILT_IN =
-            List.of(Contract.of(TimerAdministration.class), Contract.of(BackgroundTimers.class));
+    private static final List<Contract> BUILT_IN = List.of(
+            Contract.of(TimerAdministration.class),
+            Contract.of(BackgroundTimers.class),
+            Contract.of(OutboxAdministration.class));
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
 
     private static final Pattern RETIRED_NAME =
-            Pattern.compile("(command|timer|topic) [^\\s.]+|table (?<table>[\\w-]+)|index (?<index>[\\w-]+\\.[\\w-]+)");
-
-    /** Above the time after which a database counts as hung, and below that for which a client waits. */
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
+            Pattern.compile("(command|timer|topic) [^\\s.]+|table (?<table>[\\w-]+)|index (?<index>[\\w-]+\\.[\\w-]+)"
+                    + "|outbox (?<outbox>[\\w-]+)");
 
     final Contract contract;
     final Function<Transaction, ?> rules;
@@ -42,32 +45,27 @@ public final class Definition {
     final String schemaText;
     final boolean retiresParts;
 
-    /** By the retired tables and indexes, under the names with which their rows are stored, the versions. */
+    /** By the retired tables, indexes and outboxes, under the names with which their rows are stored, the versions. */
     final Map<String, Integer> retiredRows = new TreeMap<>();
 
-    final Duration callTimeout;
-    final IdempotencyKeys.Retention keyRetention;
+    final RuntimeOptions options;
     final StuckCalls stuckCalls = new StuckCalls();
     final ConcurrencyLimit concurrency = new ConcurrencyLimit();
     final Map<Declaration, IndexFormat<?, ?, ?>> indexes = new LinkedHashMap<>();
+    final Map<String, OutboxFormat> outboxes = new TreeMap<>();
     private final List<Declaration> others;
     private final Map<Declaration, TableFormat<?, ?>> tables = new LinkedHashMap<>();
     private final Map<Declaration, ValueFormat<?>> topics = new LinkedHashMap<>();
 
     /** @throws IllegalArgumentException if something is not supported */
     public Definition(Contract contract, Function<Transaction, ?> rules, List<Declaration> others) {
-        this(contract, rules, others, CALL_TIMEOUT, IdempotencyKeys.Retention.DEFAULT);
+        this(contract, rules, others, RuntimeOptions.DEFAULT);
     }
 
     private Definition(
-            Contract contract,
-            Function<Transaction, ?> rules,
-            List<Declaration> others,
-            Duration callTimeout,
-            IdempotencyKeys.Retention keyRetention) {
-        this.keyRetention = keyRetention;
+            Contract contract, Function<Transaction, ?> rules, List<Declaration> others, RuntimeOptions options) {
+        this.options = options;
         this.others = others;
-        this.callTimeout = callTimeout;
         this.contract = contract;
         this.rules = rules;
         schema = new Schema(contract.version());
@@ -92,7 +90,8 @@ public final class Definition {
         if (!name.matches() || !part.placeholder().isEmpty()) {
             throw new IllegalArgumentException(
                     "@Retired of an interface takes no placeholder, and a name such as 'command fix',"
-                            + " 'timer expire', 'table coupons', 'index bookings.bySeat' or 'topic sold', not '"
+                            + " 'timer expire', 'table coupons', 'index bookings.bySeat',"
+                            + " 'topic sold' or 'outbox mails', not '"
                             + part.name() + "'");
         } else if (schema.has(part.name())) {
             throw new IllegalArgumentException(
@@ -103,6 +102,8 @@ public final class Definition {
             retiredRows.put(name.group("table"), part.since());
         } else if (name.group("index") != null) {
             retiredRows.put("#" + name.group("index"), part.since());
+        } else if (name.group("outbox") != null) {
+            retiredRows.put(OutboxFormat.TABLE_PREFIX + name.group("outbox"), part.since());
         }
     }
 
@@ -110,15 +111,13 @@ public final class Definition {
         return !indexes.isEmpty() || !retiredRows.isEmpty();
     }
 
-    /** A copy with another timeout. */
-    public Definition withCallTimeout(Duration timeout) {
-        return new Definition(contract, rules, others, timeout, keyRetention);
+    public RuntimeOptions options() {
+        return options;
     }
 
-    /** A copy with other limits for idempotency keys. */
-    public Definition withKeyRetention(Duration time, long bytesMax) {
-        return new Definition(
-                contract, rules, others, callTimeout, new IdempotencyKeys.Retention(time.toMillis(), bytesMax));
+    /** A copy with other options. */
+    public Definition with(RuntimeOptions other) {
+        return new Definition(contract, rules, others, other);
     }
 
     public Contract contract() {
@@ -137,6 +136,8 @@ public final class Definition {
                     "'" + name + "' is no valid name: use 1 to 64 ASCII letters, digits, hyphens or underscores");
         } else if (declaration instanceof Index<?, ?, ?> index) {
             declareIndex(index);
+        } else if (declaration instanceof Outbox || declaration instanceof GroupOutbox) {
+            declareOutbox(declaration);
         } else if (ofKind.stream().anyMatch(it -> it.name().equals(name))) {
             throw new IllegalArgumentException("two tables or two topics are named " + name + ": rename one");
         }
@@ -147,6 +148,33 @@ public final class Definition {
             topics.put(topic, ValueFormat.of(topic));
             topics.get(topic).codec().describe(schema.root("topic " + name, topic.since()));
         }
+    }
+
+    private void declareOutbox(Declaration outbox) {
+        if (outboxes.put(outbox.name(), new OutboxFormat(outbox)) != null) {
+            throw new IllegalArgumentException("two outboxes are named " + outbox.name() + ": rename one");
+        } else if (outbox instanceof GroupOutbox<?> calls && !calls.service().isAssignableFrom(contract.type())) {
+            throw new IllegalArgumentException(
+                    "the outbox " + outbox.name() + " can only call its own service: give it "
+                            + contract.type().getSimpleName() + ".class");
+        }
+        outboxes.get(outbox.name()).describe(schema);
+    }
+
+    public List<Declaration> outboxes() {
+        return outboxes.values().stream().map(it -> it.declaration).toList();
+    }
+
+    OutboxFormat formatOfOutbox(Declaration outbox) {
+        OutboxFormat format = outboxes.get(outbox.name());
+        return requireDeclared(format != null && format.declaration.equals(outbox) ? format : null, outbox);
+    }
+
+    /** What reads the JSON of an outbox's messages. */
+    @SuppressWarnings("unchecked") // the format was made for this outbox
+    public <M> Function<String, M> decoderOf(Outbox<M> outbox) {
+        ValueFormat<?> format = formatOfOutbox(outbox).payloads;
+        return json -> (M) format.decode(json.getBytes(StandardCharsets.UTF_8), Decoder.ANY_VERSION);
     }
 
     private <I, K, V> void declareIndex(Index<I, K, V> index) {
@@ -207,11 +235,18 @@ public final class Definition {
         return contract;
     }
 
+    /** Whether a method is the user's, and not one that every service has. */
+    boolean declares(ServiceMethod method) {
+        return contract.methods().containsKey(method.name());
+    }
+
     /** The object whose method a call invokes. */
     Object targetOf(ServiceMethod method, OpenTransaction tx, Function<Transaction, ?> ofUser) {
         Class<?> owner = method.method().getDeclaringClass();
         if (owner == TimerAdministration.class) {
             return new ParkedTimers(tx);
+        } else if (owner == OutboxAdministration.class) {
+            return new Outboxes(this, tx);
         }
         return owner == BackgroundTimers.class ? new BackgroundTasks(this, tx) : ofUser.apply(tx);
     }

@@ -49,7 +49,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
 
     @Override
     public byte[] apply(CommandContext context, byte[] command) {
-        return dispatcher.apply(context, command);
+        return dispatcher.apply(context, command, "");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * Applies the entries of one replica to its state: outcomes, or the commands and timers of a cluster that has not
- * switched to those. For one thread at a time, except {@link #query} and {@link #hasCommands}.
+ * switched to those. For one thread at a time, except {@link #query} and the accessors of volatile fields.
  */
 final class Dispatcher {
     /** Time stands still while the leader's clock is behind, unless by more than this. */
@@ -33,6 +34,8 @@ final class Dispatcher {
     private long changedBytes;
     private volatile boolean hasCommands;
     private volatile long schemaIndex;
+    private volatile long outboxIndex;
+    private volatile int version;
 
     Dispatcher(Definition definition, CallObserver observer) {
         this.definition = definition;
@@ -51,6 +54,7 @@ final class Dispatcher {
 
     void continueFrom(State stored) {
         state = stored;
+        version = stored.version();
         changedBytes = 0;
         hasCommands = stored.position() > 0;
         schemaIndex = 0;
@@ -64,6 +68,15 @@ final class Dispatcher {
         return schemaIndex;
     }
 
+    /** That of the state. */
+    int version() {
+        return version;
+    }
+
+    long outboxIndex() {
+        return outboxIndex;
+    }
+
     byte[] applyOutcome(CommandContext context, InputStream bytes) {
         CallOutcome outcome = CallOutcome.read(bytes);
         State next = outcome.applyTo(state, context.index());
@@ -73,15 +86,20 @@ final class Dispatcher {
         }
         schemaIndex = changesSchema ? context.index() : schemaIndex;
         state = next;
+        version = next.version();
         hasCommands = true;
         for (CallOutcome.Change change : outcome.changes()) {
             changedBytes += (long) change.key().length + change.value().length + Rows.OVERHEAD_BYTES;
+            if (OutboxFormat.isRowOfAny(change.key())) {
+                outboxIndex = context.index();
+            }
         }
         outcome.effects().forEach(it -> it.applyTo(context));
         return Reply.withPosition(next.position(), outcome.reply());
     }
 
-    byte[] apply(CommandContext context, byte[] command) {
+    /** @param caller empty except in tests, because the log does not have it */
+    byte[] apply(CommandContext context, byte[] command, String caller) {
         boolean isFirst = state.position() == 0;
         advance(context);
         Request request;
@@ -97,7 +115,7 @@ final class Dispatcher {
         }
         return refusal != null
                 ? refusal
-                : execute(context, request.invocation(), new Digest()).reply();
+                : execute(context, request.invocation(), new Digest(), caller).reply();
     }
 
     /** The engine fires timers by cluster time, but the rules expect the wall clock to have passed the delay, too. */
@@ -120,7 +138,7 @@ final class Dispatcher {
                 .invocation();
         // Timers share an entry, in which one of them can fire again and again.
         Exception thrown = execute(
-                        context, call, new Digest().add(key).add(state.rows().digest()))
+                        context, call, new Digest().add(key).add(state.rows().digest()), "")
                 .thrown();
         if (thrown != null) {
             logFailedTimer(call.method().name(), context.index(), thrown);
@@ -179,16 +197,18 @@ final class Dispatcher {
         return earliestMillis - ofLeader > CLOCK_SKEW_MILLIS_MAX ? ofLeader : Math.max(earliestMillis, ofLeader);
     }
 
-    private Execution.Result execute(CommandContext context, Invocation invocation, Digest seed) {
+    private Execution.Result execute(CommandContext context, Invocation invocation, Digest seed, String caller) {
         seed.add(context.index()).add(context.timeNanos()).add(state.epochMillis());
-        Execution.Result result = run(new Execution(definition, state, StateDigest.of(seed), invocation));
+        Execution.Result result = run(new Execution(definition, state, StateDigest.of(seed), invocation, () -> caller));
         state = result.state();
         changedBytes += result.bytes();
         result.effects().forEach(it -> it.applyTo(context));
         return result;
     }
 
-    byte[] query(State committed, byte[] query) {
+    byte[] query(State committed, byte[] encoded) {
+        AuthenticatedRequest authenticated = AuthenticatedRequest.decode(encoded);
+        byte[] query = authenticated.bytes();
         Request request;
         try {
             request = Request.decode(
@@ -199,7 +219,7 @@ final class Dispatcher {
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(committed, e.getMessage());
         }
-        return run(new Execution(definition, committed, null, request.invocation()))
+        return run(new Execution(definition, committed, null, request.invocation(), authenticated::caller))
                 .reply();
     }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
@@ -10,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One call with all that it depends on. Running it changes nothing.
  *
  * @param seed of its random values; null for a query
+ * @param caller gives the authenticated sender, or an empty name
  */
-public record Execution(Definition definition, State state, StateDigest seed, Invocation invocation) {
+public record Execution(
+        Definition definition, State state, StateDigest seed, Invocation invocation, Supplier<String> caller) {
     /**
      * @param changes the rows that it has written, by key; null for one that it has removed
      * @param bytes about the memory that the changes take
@@ -45,7 +49,24 @@ public record Execution(Definition definition, State state, StateDigest seed, In
         return run(rules, CallControl.NONE);
     }
 
-    Result run(Function<Transaction, ?> rules, CallControl control) {
+    /** Runs the service's own rules, within a span of its tracer. */
+    Result runTraced(Map<String, String> headers, CallControl control) {
+        Tracing tracing = definition.declares(invocation.method()) ? definition.options.tracing() : Tracing.NONE;
+        CallTracer.Span span = tracing.begin(CallTracer.Side.SERVER, invocation.method(), headers);
+        Throwable failure = null;
+        try {
+            Result result = run(definition.rules, control);
+            failure = result.thrown();
+            return result;
+        } catch (RuntimeException | Error e) {
+            failure = e instanceof RulesFailedException ? e.getCause() : e;
+            throw e;
+        } finally {
+            span.end(failure);
+        }
+    }
+
+    private Result run(Function<Transaction, ?> rules, CallControl control) {
         try {
             return runWithinLimits(rules, control);
         } catch (LimitExceededException e) {
@@ -58,6 +79,7 @@ public record Execution(Definition definition, State state, StateDigest seed, In
         // The answers of queries are not compared, so they need not wait for the cluster's version.
         int version = seed == null ? definition.contract.version() : state.version();
         OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
+        transaction.caller = caller;
         Object result;
         try {
             result = invocation.on(definition.targetOf(method, transaction, rules));

@@ -36,7 +36,8 @@ final class Failures {
                 method,
                 timerId,
                 CallFailure.Cause.TIMEOUT,
-                "it ran for too long, with a call timeout of " + definition.callTimeout.toMillis() + " ms",
+                "it ran for too long, with a call timeout of "
+                        + definition.options.callTimeout().toMillis() + " ms",
                 null);
     }
 

@@ -6,7 +6,7 @@ import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import java.nio.ByteBuffer;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -16,7 +16,7 @@ import java.util.List;
  * <p>Each new key deletes a few expired ones, so no timer is needed. A key is never deleted early: when the keys have
  * used up their memory, new ones are refused.
  */
-record IdempotencyKeys(Retention retention, OpenTransaction tx) {
+record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx) {
     /** By key: when it expires (64 bits), the digest of its call (128), and the reply without its position. */
     private static final TableFormat<String, String> REPLIES = TableFormat.own("#keys", String.class);
 
@@ -30,28 +30,28 @@ record IdempotencyKeys(Retention retention, OpenTransaction tx) {
     private static final int HEADER_BYTES = 3 * Long.BYTES;
     private static final int DELETED_PER_KEY_MAX = 16;
 
-    /** @param bytesMax 0 for the default, which depends on where the tables are */
-    record Retention(long millis, long bytesMax) {
-        static final Retention DEFAULT = new Retention(Duration.ofDays(1).toMillis(), 0);
-    }
-
     private record Expiry(long epochMillis, String key) {}
 
     /**
-     * The reply that makes running the rules unnecessary; null if the key is new.
+     * The reply that makes running the rules unnecessary; null if the key is new. It belongs to one caller only if the
+     * rules have read that: otherwise processes with different certificates could not repeat each other's calls.
      *
      * @throws LimitExceededException if it is new, and there is no memory for it
      */
-    byte[] replyTo(Request request, long position) {
-        byte[] row = tx.read(REPLIES.encodeKey(request.key()));
+    byte[] replyTo(String key, byte[] digest, byte[] digestWithCaller, long position) {
+        byte[] row = tx.read(REPLIES.encodeKey(key));
         if (row == null || ByteBuffer.wrap(row).getLong() <= now()) {
             requireMemory();
             return null;
-        } else if (!Arrays.equals(row, Long.BYTES, HEADER_BYTES, digestOf(request), 0, 2 * Long.BYTES)) {
+        } else if (!hasDigest(row, digest) && !hasDigest(row, digestWithCaller)) {
             return Reply.ofRefusal(
                     position, Reply.REFUSED, "its idempotency key was used for another call: choose a new key");
         }
         return Reply.withPosition(position, Arrays.copyOfRange(row, HEADER_BYTES, row.length));
+    }
+
+    private static boolean hasDigest(byte[] row, byte[] digest) {
+        return Arrays.equals(row, Long.BYTES, HEADER_BYTES, digest, 0, digest.length);
     }
 
     private long now() {
@@ -60,10 +60,17 @@ record IdempotencyKeys(Retention retention, OpenTransaction tx) {
 
     /** Empty components of later versions are omitted, so an upgrade keeps the digest. */
     static byte[] digestOf(Request request) {
-        Digest digest = new Digest()
+        return bytesOf(new Digest()
                 .add(new Request(request.invocation())
                         .encode(Decoder.ANY_VERSION)
-                        .bytes());
+                        .bytes()));
+    }
+
+    static byte[] withCaller(byte[] digest, String caller) {
+        return bytesOf(new Digest().add(digest).add(caller.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static byte[] bytesOf(Digest digest) {
         return ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(digest.high())
                 .putLong(digest.low())
@@ -71,8 +78,7 @@ record IdempotencyKeys(Retention retention, OpenTransaction tx) {
     }
 
     private void requireMemory() {
-        long bytesMax =
-                retention.bytesMax() > 0 ? retention.bytesMax() : tx.rows().base() == null ? 64L << 20 : 16L << 30;
+        long bytesMax = RuntimeOptions.bytesMax(retention.bytesMax(), tx.rows());
         if (tx.get(TOTAL, "").orElse(0L) >= bytesMax && expired(1).isEmpty()) {
             throw new LimitExceededException(
                     "the memory for idempotency keys, which Service.withKeyRetention sets,", bytesMax, "bytes");
@@ -87,9 +93,6 @@ record IdempotencyKeys(Retention retention, OpenTransaction tx) {
                 .toList();
     }
 
-    /**
-     * @param digest that of the call before the rules have run, because they may change an array among its arguments
-     */
     void store(String key, byte[] digest, byte[] reply) {
         byte[] earlier = tx.read(REPLIES.encodeKey(key));
         if (earlier != null) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -54,7 +55,12 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
 
     @Override
     public byte[] apply(CommandContext context, byte[] command) {
-        return dispatcher.apply(context, command);
+        return dispatcher.apply(context, command, "");
+    }
+
+    /** The same for a test that names the caller. */
+    public byte[] apply(CommandContext context, AuthenticatedRequest command) {
+        return dispatcher.apply(context, command.bytes(), command.caller());
     }
 
     @Override

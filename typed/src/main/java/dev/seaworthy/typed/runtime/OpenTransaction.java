@@ -2,7 +2,10 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.Index;
+import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Scan;
 import dev.seaworthy.typed.ServiceAction;
@@ -36,6 +39,9 @@ final class OpenTransaction implements Transaction {
     /** The rows that it has written, by key; null for one that it has removed. */
     final SortedMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
 
+    /** Gives the authenticated sender, or an empty name. */
+    Supplier<String> caller = () -> "";
+
     private final Definition definition;
     private final int version;
 
@@ -47,6 +53,7 @@ final class OpenTransaction implements Transaction {
     private Rows rows;
     private long bytes;
     private long draws;
+    private long messages;
 
     // A write needs the previous value, which the rules have usually just read.
     private byte[] lastKey;
@@ -260,7 +267,10 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public UUID randomUuid() {
-        Digest bits = draw();
+        return uuidOf(draw());
+    }
+
+    private static UUID uuidOf(Digest bits) {
         // RFC 9562, section 5.4: six bits are the version and the variant.
         return new UUID(bits.high() & ~0xF000L | 0x4000L, bits.low() >>> 2 | Long.MIN_VALUE);
     }
@@ -278,19 +288,26 @@ final class OpenTransaction implements Transaction {
     @Override
     public <S> void schedule(String timerId, Duration delay, Class<S> service, ServiceAction<S> call) {
         Invocation invocation = InvocationRecorder.recordAction(service, call);
-        inCommand("schedule", () -> {
-            if (!service.isAssignableFrom(definition.contract.type())
-                    || invocation.method().kind() == ServiceMethod.Kind.QUERY) {
-                throw new IllegalArgumentException(
-                        invocation.method().name() + " is no command or timer of this service");
-            }
-            return schedule(
-                    timerId, delay, new Request(invocation).encode(version).bytes());
-        });
+        inCommand("schedule", () -> schedule(timerId, delay, requestOfTimer(service, invocation)));
+    }
+
+    @Override
+    public <S> void scheduleAt(String timerId, Instant time, Class<S> service, ServiceAction<S> call) {
+        schedule(timerId, Duration.between(now(), time), service, call);
+        guard.run(() -> new WallClockTimers(this).add(timerId));
+    }
+
+    private byte[] requestOfTimer(Class<?> service, Invocation invocation) {
+        if (!service.isAssignableFrom(definition.contract.type())
+                || invocation.method().kind() == ServiceMethod.Kind.QUERY) {
+            throw new IllegalArgumentException(invocation.method().name() + " is no command or timer of this service");
+        }
+        return new Request(invocation).encode(version).bytes();
     }
 
     boolean schedule(String timerId, Duration delay, byte[] request) {
         replace(TableFormat.PARKED, timerId, null);
+        new WallClockTimers(this).remove(timerId);
         write(
                 TableFormat.TIMERS.encodeKey(timerId),
                 PendingTimer.after(epochMillis, delay, request).encode());
@@ -301,6 +318,7 @@ final class OpenTransaction implements Transaction {
     public boolean cancel(String timerId) {
         return inCommand("cancel", () -> {
             replace(TableFormat.PARKED, timerId, null);
+            new WallClockTimers(this).remove(timerId);
             return write(TableFormat.TIMERS.encodeKey(timerId), null) && effects.add(new Effect.Cancel(timerId));
         });
     }
@@ -321,6 +339,58 @@ final class OpenTransaction implements Transaction {
             }
             return null;
         });
+    }
+
+    @Override
+    public <M> void send(Outbox<M> outbox, M message) {
+        OutboxFormat format = requireAdded(outbox);
+        guard.run(() -> {
+            @SuppressWarnings("unchecked") // the format was made for this outbox
+            byte[] json = ((ValueFormat<M>) format.payloads).encode(message, version);
+            return send(format, 0, new Request.Encoded(json, version), new byte[0]);
+        });
+    }
+
+    @Override
+    public <S> void send(GroupOutbox<S> outbox, long groupId, ServiceAction<S> call, ServiceAction<S> ifRejected) {
+        OutboxFormat format = requireAdded(outbox);
+        Invocation command = InvocationRecorder.recordAction(outbox.service(), call);
+        Invocation callback = InvocationRecorder.recordAction(outbox.service(), ifRejected);
+        guard.run(() -> {
+            if (groupId < 1) {
+                throw new IllegalArgumentException("the ids of groups begin at 1, not at " + groupId);
+            } else if (command.method().kind() != ServiceMethod.Kind.COMMAND) {
+                throw new IllegalArgumentException(command.method().name() + " is no command of this service");
+            }
+            Request.Encoded request = new Request(command).encode(version);
+            int needed = Math.max(request.version(), Math.max(outbox.since(), definition.contract.minimumVersion()));
+            return send(
+                    format,
+                    groupId,
+                    new Request.Encoded(request.bytes(), needed),
+                    requestOfTimer(outbox.service(), callback));
+        });
+    }
+
+    private OutboxFormat requireAdded(Declaration outbox) {
+        OutboxFormat format = inCommand("send", () -> definition.formatOfOutbox(outbox));
+        if (outbox.since() > version) {
+            throw new RejectedException("the outbox " + outbox.name() + " needs version " + outbox.since()
+                    + ": try again when all members are upgraded");
+        }
+        return format;
+    }
+
+    private Void send(OutboxFormat outbox, long groupId, Request.Encoded payload, byte[] ifRejected) {
+        // Independent of the rules' own random values, which count upwards.
+        UUID uuid = uuidOf(new Digest(seed.high(), seed.low()).add(--messages));
+        new Outboxes(definition, this).add(outbox, groupId, uuid, payload, ifRejected);
+        return null;
+    }
+
+    @Override
+    public Optional<String> caller() {
+        return guard.run(() -> Optional.of(caller.get()).filter(name -> !name.isEmpty()));
     }
 
     @Override

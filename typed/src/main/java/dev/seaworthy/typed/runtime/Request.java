@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.codec.Decoder;
@@ -8,31 +9,36 @@ import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A call as it is sent and stored: {@code ["method",[arguments],term,firstVersion]}, without the numbers if both are 0.
- * An idempotency key follows them as {@code {"key":"k"}}.
+ * An idempotency key or headers follow them as {@code {"key":"k","headers":{"name":"value"}}}.
  *
  * @param term the only one in which a command may be executed
  * @param firstVersion the version that the cluster must have if this is its first command
  * @param key null if there is none
  */
-public record Request(Invocation invocation, long term, int firstVersion, String key) {
+public record Request(Invocation invocation, long term, int firstVersion, String key, Map<String, String> headers) {
     public static final long ANY_TERM = 0;
 
     /** The most characters of an idempotency key. */
     public static final int KEY_LENGTH_MAX = 256;
 
     private static final String KEY = "key";
-    private static final String OPTIONS = "an object with a key of 1 to " + KEY_LENGTH_MAX + " characters";
+    private static final String HEADERS = "headers";
+    private static final String OPTIONS =
+            "an object with a key of 1 to " + KEY_LENGTH_MAX + " characters, or with headers";
     private static final String FORM = "an array of a method's name and an array of all its arguments";
 
     /** @param version the lowest one that can read the bytes */
     public record Encoded(byte[] bytes, int version) {}
 
     public Request(Invocation invocation) {
-        this(invocation, ANY_TERM, 0, null);
+        this(invocation, ANY_TERM, 0, null, Map.of());
     }
 
     /** Whether it must not be the first command of a cluster that has not reached its version. */
@@ -84,16 +90,30 @@ public record Request(Invocation invocation, long term, int firstVersion, String
             out.write(argument.name(), argument.codec(), invocation.arguments().get(i));
         }
         out.json().writeEndArray();
-        if (term != ANY_TERM || firstVersion != 0 || key != null) {
+        boolean hasOptions = key != null || !headers.isEmpty();
+        if (term != ANY_TERM || firstVersion != 0 || hasOptions) {
             out.json().writeNumber(term);
             out.json().writeNumber(firstVersion);
         }
-        if (key != null) {
-            out.json().writeStartObject();
-            out.json().writeStringField(KEY, key);
-            out.json().writeEndObject();
+        if (hasOptions) {
+            writeOptions(out.json());
         }
         out.json().writeEndArray();
+    }
+
+    private void writeOptions(JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        if (key != null) {
+            json.writeStringField(KEY, key);
+        }
+        if (!headers.isEmpty()) {
+            json.writeObjectFieldStart(HEADERS);
+            for (Map.Entry<String, String> header : headers.entrySet()) {
+                json.writeStringField(header.getKey(), header.getValue());
+            }
+            json.writeEndObject();
+        }
+        json.writeEndObject();
     }
 
     /** Omits the last arguments as far as they are newer, and empty or unknown in the encoder's version. */
@@ -111,21 +131,21 @@ public record Request(Invocation invocation, long term, int firstVersion, String
 
     /** @param kind the only one that is known; a timer may also be a command */
     public static Request decode(Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version) {
-        return decode(contract, kind, bytes, version, /* allowsKey= */ true);
+        return decode(contract, kind, bytes, version, /* allowsOptions= */ true);
     }
 
     /** The same for a command that every replica runs. One of release 0.5.0 must refuse it in the same words. */
     static Request decodeReplicated(Contract contract, byte[] bytes, int version) {
-        return decode(contract, ServiceMethod.Kind.COMMAND, bytes, version, /* allowsKey= */ false);
+        return decode(contract, ServiceMethod.Kind.COMMAND, bytes, version, /* allowsOptions= */ false);
     }
 
-    /** Whether a refusal has the words of a cluster that does not know idempotency keys. */
+    /** Whether a refusal has the words of a cluster that knows neither idempotency keys nor headers. */
     static boolean isRefusalOfForm(Exception refusal) {
         return refusal instanceof CallFailedException && refusal.getMessage().endsWith(FORM);
     }
 
     private static Request decode(
-            Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version, boolean allowsKey) {
+            Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version, boolean allowsOptions) {
         return Decoder.decode("the request", bytes, version, in -> {
             in.expect(JsonToken.START_ARRAY, FORM);
             ServiceMethod method = contract.methods()
@@ -153,21 +173,32 @@ public record Request(Invocation invocation, long term, int firstVersion, String
             }
             long term = in.integer().getLongValue();
             int firstVersion = in.next().integer().getIntValue();
-            String key = in.next().isAt(JsonToken.START_OBJECT) && allowsKey ? readKey(in) : null;
+            Request plain = new Request(invocation, term, firstVersion, null, Map.of());
+            Request request = in.next().isAt(JsonToken.START_OBJECT) && allowsOptions ? plain.readOptions(in) : plain;
             in.expect(JsonToken.END_ARRAY, FORM);
-            return new Request(invocation, term, firstVersion, key);
+            return request;
         });
     }
 
     /** Advances past the object. */
-    private static String readKey(Decoder in) throws IOException {
-        String name = in.next().expect(JsonToken.FIELD_NAME, OPTIONS).currentName();
-        String key = in.next().expect(JsonToken.VALUE_STRING, OPTIONS).getText();
-        if (!name.equals(KEY) || key.isEmpty() || key.length() > KEY_LENGTH_MAX) {
-            throw new InvalidValueException("must end with " + OPTIONS);
+    private Request readOptions(Decoder in) throws IOException {
+        String readKey = null;
+        Map<String, String> readHeaders = new TreeMap<>();
+        while (!in.next().isAt(JsonToken.END_OBJECT)) {
+            String name = in.json().currentName();
+            if (name.equals(HEADERS)) {
+                in.next().expect(JsonToken.START_OBJECT, OPTIONS);
+                while (!in.next().isAt(JsonToken.END_OBJECT)) {
+                    readHeaders.put(in.json().currentName(), in.next().text());
+                }
+                continue;
+            }
+            readKey = in.next().expect(JsonToken.VALUE_STRING, OPTIONS).getText();
+            if (!name.equals(KEY) || readKey.isEmpty() || readKey.length() > KEY_LENGTH_MAX) {
+                throw new InvalidValueException("must end with " + OPTIONS);
+            }
         }
-        in.next().expect(JsonToken.END_OBJECT, OPTIONS);
         in.next();
-        return key;
+        return new Request(invocation, term, firstVersion, readKey, Collections.unmodifiableMap(readHeaders));
     }
 }

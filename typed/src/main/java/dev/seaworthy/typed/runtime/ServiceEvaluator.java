@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.typed.store.State;
@@ -21,8 +22,18 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
     }
 
     @Override
+    public boolean awaitsCall(int version) {
+        return dispatcher.definition.hasBackgroundTasks() && hasCommands() && dispatcher.version() < version;
+    }
+
+    @Override
+    public long outboxIndex() {
+        return dispatcher.outboxIndex();
+    }
+
+    @Override
     public long timeoutNanos() {
-        return TimeUnit.NANOSECONDS.convert(dispatcher.definition.callTimeout);
+        return TimeUnit.NANOSECONDS.convert(dispatcher.definition.options.callTimeout());
     }
 
     @Override
@@ -98,7 +109,7 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
             try {
                 State state = view.open();
                 position = state.position();
-                ContainedCall call = new ContainedCall(definition, control, query, null);
+                ContainedCall call = new ContainedCall(definition, control, AuthenticatedRequest.decode(query), null);
                 Execution.Result result = call.run(state, null, request -> null);
                 report(call, result);
                 return result.reply();

@@ -46,8 +46,13 @@ public final class ApplicationCalls {
         this.observer = observer;
     }
 
-    /** Executes a command of a session, if this host leads the group. The reply names no leader. */
-    public void submit(long groupId, ApplicationRequest.Submit request, Consumer<GroupReply<Submitted>> done) {
+    /**
+     * Executes a command of a session, if this host leads the group. The reply names no leader.
+     *
+     * @param caller the authenticated sender; empty if there is none
+     */
+    public void submit(
+            long groupId, ApplicationRequest.Submit request, String caller, Consumer<GroupReply<Submitted>> done) {
         catalog.whenFound(groupId, done, () -> {
             HostedApplication application = running.of(groupId);
             if (!(request.command() instanceof SessionCommand.Open) && request.clusterId() != clusterId) {
@@ -59,17 +64,19 @@ public final class ApplicationCalls {
                     && host.status(groupId).replica() != null) {
                 done.accept(versionRefusal(groupId, request.version(), application));
             } else {
-                propose(groupId, request, done);
+                propose(groupId, request, caller, done);
             }
         });
     }
 
-    private void propose(long groupId, ApplicationRequest.Submit request, Consumer<GroupReply<Submitted>> done) {
+    private void propose(
+            long groupId, ApplicationRequest.Submit request, String caller, Consumer<GroupReply<Submitted>> done) {
         byte[] command = new ApplicationCommand.Submit(
                         request.version(), request.command().encode())
                 .encode();
         observer.onProposed(request, command);
-        host.requests().propose(groupId, command, outcome -> {
+        boolean isCall = request.command() instanceof SessionCommand.Execute;
+        host.requests().propose(groupId, isCall ? authenticate(groupId, caller, command) : command, outcome -> {
             observer.onProposalEnded(request, outcome);
             done.accept(namingFullDisk(
                     GroupReply.of(groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0))));
@@ -101,17 +108,25 @@ public final class ApplicationCalls {
                 replica.leaderId());
     }
 
-    /** Queries this host's replica. */
-    public void query(long groupId, ApplicationRequest.Query request, Consumer<GroupReply<byte[]>> done) {
+    /** Without an application, the host refuses the request. */
+    private byte[] authenticate(long groupId, String caller, byte[] request) {
+        HostedApplication application = running.of(groupId);
+        return application == null ? request : application.authenticate(caller, request);
+    }
+
+    /** Queries this host's replica, for a caller as in {@link #submit}. */
+    public void query(
+            long groupId, ApplicationRequest.Query request, String caller, Consumer<GroupReply<byte[]>> done) {
         ReadOutcome.Listener listener = outcome -> {
             observer.onReadEnded(request, outcome);
             done.accept(GroupReply.of(groupId, outcome));
         };
         catalog.whenFound(groupId, done, () -> {
+            byte[] query = authenticate(groupId, caller, request.query());
             if (request.serializable()) {
-                host.requests().readAt(groupId, request.query(), 0, listener);
+                host.requests().readAt(groupId, query, 0, listener);
             } else {
-                host.requests().read(groupId, request.query(), listener);
+                host.requests().read(groupId, query, listener);
             }
         });
     }

@@ -66,7 +66,7 @@ public final class RunningApplications {
         List<ReplicaExtension> extensions = new ArrayList<>();
         budgets.forEach(budget -> extensions.add(budget.track(application, tasks)));
         extensions.add(waiting);
-        extensions.add(new LeadershipTracker(leadership.apply(groupId)));
+        extensions.add(new LeadershipTracker(leadership.apply(groupId), () -> application));
         EvaluationPorts ports = evaluation.portsOf(groupId, task -> {
             // A call may return long after its replica has ended.
             if (application.equals(byGroup.get(groupId))) {

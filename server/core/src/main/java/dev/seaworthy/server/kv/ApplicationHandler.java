@@ -3,10 +3,12 @@ package dev.seaworthy.server.kv;
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.access.AccessRules;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.leader.LeaderTask;
@@ -71,7 +73,7 @@ public record ApplicationHandler(ServerContext server, Writer writer) {
         byte[] command = CompositeStateMachine.forApplication(new ApplicationCommand.Submit(
                         request.version(), request.command().encode())
                 .encode());
-        LeaderTask task = new LeaderTask.Command(command, call.user(), EnumSet.of(LeaderTask.Trait.APPLICATION));
+        LeaderTask task = new LeaderTask.Command(command, callerOf(call), EnumSet.of(LeaderTask.Trait.APPLICATION));
         Write.Decoder<ApplicationRequest.Submitted> decode = (result, leaderId) ->
                 result.map(bytes -> new ApplicationRequest.Submitted(SessionReply.decode(bytes), leaderId));
         writer.write(
@@ -85,6 +87,16 @@ public record ApplicationHandler(ServerContext server, Writer writer) {
                 });
     }
 
+    /** A typed service also gets the name of a certificate while authentication is disabled. Null if there is none. */
+    private Identity callerOf(ActiveCall<?> call) {
+        return call.user() == null
+                        && call.call().credentials() instanceof Credentials.Certificate certificate
+                        && !call.call().relayed()
+                        && server.store().application().evaluator() != null
+                ? new Identity(certificate.commonName(), 0)
+                : call.user();
+    }
+
     /** Queries the application. */
     public void query(ApplicationRequest.Query request, ActiveCall<byte[]> call) {
         if (!admits(call)) {
@@ -94,7 +106,9 @@ public record ApplicationHandler(ServerContext server, Writer writer) {
             ReplicaRead.awaitIndex(server, call, request.minIndex(), () -> query(request, call));
             return;
         }
-        byte[] query = CompositeStateMachine.forApplication(request.query());
+        Identity caller = callerOf(call);
+        byte[] query = CompositeStateMachine.forApplication(
+                server.store().application().authenticate(caller == null ? "" : caller.user(), request.query()));
         ReplicaRead.query(server, call.scope(), query, request.serializable(), outcome -> {
             if (!(outcome instanceof Outcome.Done<byte[]> done)) {
                 call.end(outcome);

@@ -1,11 +1,13 @@
 package dev.seaworthy.server.leader;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.mvcc.KeptValues;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
@@ -127,8 +129,21 @@ public record CommandExecution(
         if (MaintenanceCommands.includes(command)) {
             proposer.proposeWithPriority(command.bytes(), term, ended);
         } else {
-            proposer.propose(command.bytes(), term, ended);
+            proposer.propose(withCaller(), term, ended);
         }
+    }
+
+    private byte[] withCaller() {
+        if (!has(Trait.APPLICATION)
+                || command.user() == null
+                || server.store().application().evaluator() == null) {
+            return command.bytes();
+        }
+        byte[] submit = CompositeStateMachine.APPLICATION.remove(command.bytes());
+        return ApplicationCommand.decode(submit).execute() == null
+                ? command.bytes()
+                : CompositeStateMachine.forApplication(
+                        server.store().application().authenticate(command.user().user(), submit));
     }
 
     private void onLeaseOutcome(Outcome<byte[]> outcome) {

@@ -1,21 +1,24 @@
 package dev.seaworthy.server.port;
 
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.evaluation.OutboxListener;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.machine.ClusterListener;
-import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.Cause;
 
 /** Observes a server core, for metrics, logs and the simulator's oracles. Called on the core's thread. */
-public interface ServerObserver extends LeadershipListener, ClusterListener {
+public interface ServerObserver extends OutboxListener, ClusterListener {
     @Override
     default void onLeadershipGained(long term) {}
 
     @Override
     default void onLeadershipLost(long term) {}
+
+    @Override
+    default void onOutboxChanged() {}
 
     /** A command was applied, or a snapshot restored. The latter may happen before the core is started. */
     default void onStoreChanged(StoreView before, StoreView now) {}

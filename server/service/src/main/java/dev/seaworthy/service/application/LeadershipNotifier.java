@@ -1,5 +1,6 @@
 package dev.seaworthy.service.application;
 
+import dev.seaworthy.engine.evaluation.OutboxListener;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +59,23 @@ public final class LeadershipNotifier {
         }
     }
 
+    /** A relay that does not exist yet reads the outboxes when it starts. */
+    private synchronized void notifyRelays(long groupId) {
+        for (AtomicReference<LeadershipListener> listener : byGroup.get(groupId).listeners()) {
+            if (listener.get() instanceof OutboxListener relay) {
+                relay.onOutboxChanged();
+            }
+        }
+    }
+
     /** Returns the listener for the replica of a group, which does not block. A member may name any group. */
-    public LeadershipListener of(long groupId) {
-        return new LeadershipListener() {
+    public OutboxListener of(long groupId) {
+        return new OutboxListener() {
+            @Override
+            public void onOutboxChanged() {
+                notifyRelays(groupId);
+            }
+
             @Override
             public void onLeadershipGained(long term) {
                 onGained(groupId, term);

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.application;
 
+import dev.seaworthy.engine.evaluation.OutboxListener;
 import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class MemberListeners implements ClusterListener, AutoCloseable {
     }
 
     /** The listener for the member's replica, which does not block. */
-    public LeadershipListener leadership() {
+    public OutboxListener leadership() {
         return leadership.of(0);
     }
 

@@ -84,7 +84,8 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     }
 
     private static Call<Submitted> submit(long groupId, Submit command) {
-        return new Call<>(groupId, true, (core, done) -> core.applications().submit(groupId, command, done));
+        String caller = CallerNames.current();
+        return new Call<>(groupId, true, (core, done) -> core.applications().submit(groupId, command, caller, done));
     }
 
     @Override
@@ -95,9 +96,10 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
             calls.reject(client, "a host takes no min_index: omit it, and read linearizably");
             return;
         }
+        String caller = CallerNames.current();
         calls.parse(client, () -> new ApplicationRequest.Query(bounded(inner.getQuery()), inner.getSerializable()))
                 .map(query -> new Call<byte[]>(
-                        groupId, false, (core, done) -> core.applications().query(groupId, query, done)))
+                        groupId, false, (core, done) -> core.applications().query(groupId, query, caller, done)))
                 .ifPresent(call -> calls.serve(request, client, call, result -> answer(groupId, result)));
     }
 

@@ -183,14 +183,18 @@ public final class ClientPort {
     void submit(long groupId, Submit request, AttemptMonitor monitor, Consumer<GroupReply<Submitted>> done) {
         Consumer<GroupReply<Submitted>> end = monitor(request, monitor, done);
         core.applications()
-                .submit(groupId, request, reply -> end.accept(charge(groupId, true, reply, it -> it.result().length)));
+                .submit(
+                        groupId,
+                        request,
+                        "",
+                        reply -> end.accept(charge(groupId, true, reply, it -> it.result().length)));
     }
 
     /** Passes a query to the core. */
     void query(long groupId, Query request, AttemptMonitor monitor, Consumer<GroupReply<byte[]>> done) {
         Consumer<GroupReply<byte[]>> end = monitor(request, monitor, done);
         core.applications()
-                .query(groupId, request, reply -> end.accept(charge(groupId, false, reply, it -> it.length)));
+                .query(groupId, request, "", reply -> end.accept(charge(groupId, false, reply, it -> it.length)));
     }
 
     /** Passes the request for a page of events to the core. Its barrier wakes the group. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
@@ -81,6 +82,12 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
         return new CheckedMachine(definition, null, false, false);
     }
 
+    /** A script names its caller in its request, which a server does not trust. */
+    static byte[] withCallerOfScript(byte[] authenticated) {
+        byte[] request = AuthenticatedRequest.decode(authenticated).bytes();
+        return AuthenticatedRequest.decode(request).caller().isEmpty() ? authenticated : request;
+    }
+
     Definition definition() {
         return machine.definition();
     }
@@ -125,7 +132,7 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
     @Override
     public byte[] apply(CommandContext context, byte[] command) throws IOException {
         remember(context, COMMAND, out -> Encodable.writeBytes(out, command));
-        return explained(() -> machine.apply(context, command));
+        return explained(() -> machine.apply(context, AuthenticatedRequest.decode(command)));
     }
 
     @Override
@@ -202,7 +209,7 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
 
     @Override
     public byte[] query(byte[] query) {
-        return explained(() -> machine.query(query));
+        return explained(() -> machine.query(withCallerOfScript(query)));
     }
 
     @Override

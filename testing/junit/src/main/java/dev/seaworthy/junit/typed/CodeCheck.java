@@ -3,6 +3,7 @@ package dev.seaworthy.junit.typed;
 import dev.seaworthy.junit.typed.CompiledMethod.Call;
 import dev.seaworthy.typed.Declaration;
 import dev.seaworthy.typed.Index;
+import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.codec.Reflection;
@@ -203,6 +204,8 @@ final class CodeCheck {
                         index.table().valueType());
             } else if (declaration instanceof Topic<?> topic) {
                 visitData(route, false, topic.eventType());
+            } else if (declaration instanceof Outbox<?> outbox) {
+                visitData(route, false, outbox.messageType());
             }
         }
         if (type == System.Logger.class || type.getName().matches(".*\\.Log(ger)?")) {

@@ -44,7 +44,11 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
             }
 
             @Override
-            public byte[] evaluate(Evaluator.Call call) {
+            public byte[] evaluate(Evaluator.Call sent) {
+                Evaluator.Call call = sent.timerId() != null
+                        ? sent
+                        : new Evaluator.Call(
+                                CheckedMachine.withCallerOfScript(sent.request()), null, sent.seed(), sent.timedOut());
                 byte[] outcome = super.evaluate(call);
                 return outcome == null ? null : new EvaluatedCall(basis, call, byPreviousCode, outcome).encode();
             }

@@ -1,5 +1,6 @@
 package dev.seaworthy.junit.typed;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.sim.application.ViolationException;
 import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.scratch.SampleProcess;
@@ -56,7 +57,8 @@ final class ExtremeArguments {
     /** What one JVM has found. */
     private record Report(Map<String, String> warnings, String overrun) implements Serializable {}
 
-    private record Original(Invocation call, ScratchMachine.Kind kind, ScratchMachine.Checkpoint state) {}
+    private record Original(
+            Invocation call, String caller, ScratchMachine.Kind kind, ScratchMachine.Checkpoint state) {}
 
     private record Variant(Invocation call, Input input) {}
 
@@ -97,7 +99,8 @@ final class ExtremeArguments {
                     Invocation call = invocationOf(input);
                     ScratchMachine.Checkpoint state = machine.checkpoint();
                     if (tried.add(call.method().name()) || state.bytes() <= STATE_BYTES_MAX) {
-                        vary(new Original(call, input.kind(), state));
+                        vary(new Original(
+                                call, AuthenticatedRequest.decode(input.bytes()).caller(), input.kind(), state));
                     }
                 }
                 if (overrun == null) {
@@ -114,7 +117,7 @@ final class ExtremeArguments {
         return Request.decode(
                         definition.contract(),
                         kind,
-                        input.bytes(),
+                        AuthenticatedRequest.decode(input.bytes()).bytes(),
                         definition.contract().version())
                 .invocation();
     }
@@ -193,7 +196,8 @@ final class ExtremeArguments {
             List<Object> arguments = new ArrayList<>((List<?>) extremes.insert().apply(value));
             Invocation call = new Invocation(original.call().method(), arguments);
             Request.Encoded request = new Request(call).encode(definition.contract());
-            return new Variant(call, new Input(original.kind(), request.bytes(), request.version(), ""));
+            byte[] bytes = new AuthenticatedRequest(original.caller(), request.bytes()).encode();
+            return new Variant(call, new Input(original.kind(), bytes, request.version(), ""));
         } catch (RuntimeException | AssertionError | StackOverflowError refusedByConstructorOrLimit) {
             return null;
         }

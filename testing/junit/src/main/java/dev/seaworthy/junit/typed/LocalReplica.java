@@ -3,13 +3,19 @@ package dev.seaworthy.junit.typed;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.outbox.Delivery;
+import dev.seaworthy.typed.runtime.BackgroundTimers;
 import dev.seaworthy.typed.runtime.Execution;
+import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.MemoryMachine;
+import dev.seaworthy.typed.runtime.Reply;
+import dev.seaworthy.typed.runtime.ServiceMethod;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Evaluates each call of a {@link ServiceTest} as a leader would, and applies its outcome at once. Not thread safe. */
-final class LocalReplica implements StateMachineHandle, CommandContext {
+final class LocalReplica implements CommandContext {
     private static final int TIMERS_PER_INSTANT_MAX = 1_000_000;
 
     /** @param number orders timers with the same time */
@@ -70,11 +76,30 @@ final class LocalReplica implements StateMachineHandle, CommandContext {
     }
 
     <T> T read(Function<Transaction, T> reader) {
-        return new Execution(machine.definition(), machine.state(), null, null).read(machine.state(), reader);
+        return new Execution(machine.definition(), machine.state(), null, null, null).read(machine.state(), reader);
     }
 
     Stream<Subscription.Event> eventsOf(String topic) {
         return events.stream().filter(it -> it.topic().equals(topic));
+    }
+
+    /** @param caller empty for an anonymous client */
+    StateMachineHandle as(String caller) {
+        return new Handle(caller);
+    }
+
+    /** Makes one of a relay's calls, and returns its result. */
+    Object callAsRelay(Invocation call) {
+        byte[] request = Delivery.encode(call);
+        StateMachineHandle handle = as("root");
+        Reply reply = Reply.decode(
+                call.method(),
+                (call.method().kind() == ServiceMethod.Kind.QUERY ? handle.query(request) : handle.execute(request))
+                        .join());
+        if (reply.failure() != null) {
+            throw new AssertionError("a message could not be delivered", reply.failure());
+        }
+        return reply.result();
     }
 
     private byte[] call(byte[] request, String timerId) {
@@ -98,37 +123,46 @@ final class LocalReplica implements StateMachineHandle, CommandContext {
         return reply;
     }
 
-    @Override
-    public CompletableFuture<byte[]> execute(byte[] command) {
-        return CompletableFuture.completedFuture(call(command, null));
-    }
+    private final class Handle implements StateMachineHandle {
+        private final String caller;
 
-    @Override
-    public CompletableFuture<byte[]> execute(byte[] command, int version) {
-        return execute(command);
-    }
+        Handle(String caller) {
+            this.caller = caller;
+        }
 
-    @Override
-    public CompletableFuture<byte[]> query(byte[] query) {
-        failure = null;
-        byte[] answer =
-                machine.evaluator().prepare(query, found -> failure = found).answer();
-        return CompletableFuture.completedFuture(checked(answer));
-    }
+        @Override
+        public CompletableFuture<byte[]> execute(byte[] command) {
+            return CompletableFuture.completedFuture(call(new AuthenticatedRequest(caller, command).encode(), null));
+        }
 
-    @Override
-    public CompletableFuture<byte[]> queryNearest(byte[] query) {
-        return query(query);
-    }
+        @Override
+        public CompletableFuture<byte[]> execute(byte[] command, int version) {
+            return execute(command);
+        }
 
-    @Override
-    public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
-        throw new UnsupportedOperationException("a ServiceTest has no subscriptions: use its method events");
-    }
+        @Override
+        public CompletableFuture<byte[]> query(byte[] query) {
+            failure = null;
+            byte[] answer = machine.evaluator()
+                    .prepare(new AuthenticatedRequest(caller, query).encode(), found -> failure = found)
+                    .answer();
+            return CompletableFuture.completedFuture(checked(answer));
+        }
 
-    @Override
-    public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
-        return subscribe(topic, listener);
+        @Override
+        public CompletableFuture<byte[]> queryNearest(byte[] query) {
+            return query(query);
+        }
+
+        @Override
+        public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
+            throw new UnsupportedOperationException("a ServiceTest has no subscriptions: use its method events");
+        }
+
+        @Override
+        public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
+            return subscribe(topic, listener);
+        }
     }
 
     @Override
@@ -154,6 +188,10 @@ final class LocalReplica implements StateMachineHandle, CommandContext {
     @Override
     public void schedule(String timerId, Duration delay) {
         cancel(timerId);
+        if (timerId.equals(BackgroundTimers.ADJUST_TIMERS)) {
+            // This clock needs no correction, and advancing it by a year would fire that timer millions of times.
+            return;
+        }
         // As in the engine, a delay ends at the range of nanoseconds.
         long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(delay));
         Timer timer = new Timer(now.plusNanos(nanos), ++lastTimerNumber, timerId);

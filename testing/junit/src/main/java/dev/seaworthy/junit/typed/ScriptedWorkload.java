@@ -1,5 +1,6 @@
 package dev.seaworthy.junit.typed;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Turn;
 import dev.seaworthy.sim.testing.Workload;
@@ -17,8 +18,13 @@ import java.util.stream.Stream;
 /**
  * Turns scripts into single calls. A script runs with the answers that it has got so far, and is stopped at its first
  * call without one. Its progress travels with that call.
+ *
+ * @param callers the names of the clients, in turn; none if they are anonymous
+ * @param relays whether clients also deliver messages between their scripts
  */
-record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scripts) implements Workload {
+record ScriptedWorkload<S>(
+        Class<S> type, List<ServiceSimulation.Script<S>> scripts, List<String> callers, boolean relays)
+        implements Workload {
     /** How many scripts in a row may end without a call. */
     private static final int EMPTY_SCRIPTS_MAX = 1_000;
 
@@ -76,7 +82,10 @@ record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scri
                 return next;
             }
         }
-        return Objects.requireNonNull(new Replay(turn, List.of()).run(), "the scripts make no call");
+        Call ofRelay = relays ? RelayCalls.next(turn) : null;
+        return ofRelay != null
+                ? ofRelay
+                : Objects.requireNonNull(new Replay(turn.fromStart(), List.of()).run(), "the scripts make no call");
     }
 
     private final class Replay {
@@ -129,7 +138,10 @@ record ScriptedWorkload<S>(Class<S> type, List<ServiceSimulation.Script<S>> scri
                     CallFormatter.format(call),
                     null,
                     null,
-                    request.bytes(),
+                    new AuthenticatedRequest(
+                                    callers.isEmpty() ? "" : callers.get(turn.client() % callers.size()),
+                                    request.bytes())
+                            .encode(),
                     new Step(turn, answered, call),
                     request.version());
         }

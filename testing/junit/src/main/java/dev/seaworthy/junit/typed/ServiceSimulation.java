@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * <p>That finds rules which throw, are not deterministic, or misuse their transaction. Whether they do what you mean is
  * checked by {@linkplain #invariant invariants} and a {@linkplain #specification(Supplier) specification}.
  *
+ * <p>The messages of outboxes are delivered under the same faults. A call for another group is executed by the group
+ * that has sent it, so that an invariant can cover both sides.
+ *
  * <p>After clean seeds, some of the calls are repeated with extreme arguments, in another JVM. An undeclared exception
  * for those, or a call of files, sockets or processes in a command, is a warning unless the simulation is
  * {@linkplain #strict strict}.
@@ -53,6 +56,7 @@ public final class ServiceSimulation<S> {
 
     private final Service<S> service;
     private final List<Script<S>> scripts;
+    private final List<String> callers;
     private final Checks checks;
 
     /** Null without an upgrade. */
@@ -63,7 +67,9 @@ public final class ServiceSimulation<S> {
     /** Takes warnings during the runs. They are delivered after clean seeds, and fail a strict simulation. */
     final Findings findings = new Findings();
 
-    private ServiceSimulation(Service<S> service, List<Script<S>> scripts, Checks checks, Service<?> previous) {
+    private ServiceSimulation(
+            Service<S> service, List<Script<S>> scripts, List<String> callers, Checks checks, Service<?> previous) {
+        this.callers = callers;
         this.service = service;
         this.scripts = scripts;
         this.checks = checks;
@@ -72,13 +78,19 @@ public final class ServiceSimulation<S> {
 
     /** Simulates a service, with its tables in memory. */
     public static <S> ServiceSimulation<S> of(Service<S> service) {
-        return new ServiceSimulation<>(service, List.of(), new Checks(List.of(), null, true, false, true), null);
+        return new ServiceSimulation<>(
+                service, List.of(), List.of(), new Checks(List.of(), null, true, false, true), null);
     }
 
     /** Adds a script. Clients choose among all with equal probability. */
     public ServiceSimulation<S> calls(Script<S> script) {
         return new ServiceSimulation<>(
-                service, Stream.concat(scripts.stream(), Stream.of(script)).toList(), checks, previous);
+                service, Stream.concat(scripts.stream(), Stream.of(script)).toList(), callers, checks, previous);
+    }
+
+    /** Gives each client one of these names as its {@link Transaction#caller}. By default, clients are anonymous. */
+    public ServiceSimulation<S> callers(String... names) {
+        return new ServiceSimulation<>(service, scripts, List.of(names), checks, previous);
     }
 
     /**
@@ -120,7 +132,7 @@ public final class ServiceSimulation<S> {
      * that is a warning, and the specification is not compared for the rest of the run.
      */
     public ServiceSimulation<S> upgradingFrom(Service<?> earlier) {
-        return new ServiceSimulation<>(service, scripts, checks, Objects.requireNonNull(earlier, "earlier"));
+        return new ServiceSimulation<>(service, scripts, callers, checks, Objects.requireNonNull(earlier, "earlier"));
     }
 
     /**
@@ -153,7 +165,7 @@ public final class ServiceSimulation<S> {
     }
 
     private ServiceSimulation<S> with(Checks other) {
-        return new ServiceSimulation<>(service, scripts, other, previous);
+        return new ServiceSimulation<>(service, scripts, callers, other, previous);
     }
 
     /**
@@ -191,7 +203,12 @@ public final class ServiceSimulation<S> {
         Definition definition = definitionOf(service);
         List<CodeCheck.Warning> code = checks.readsCode() ? CodeCheck.run(definition) : List.of();
         ServiceWorkload workload = new ServiceWorkload(
-                new ScriptedWorkload<>(service.type(), scripts), definition, code, findings, checks);
+                new ScriptedWorkload<>(
+                        service.type(), scripts, callers, !definition.outboxes().isEmpty()),
+                definition,
+                code,
+                findings,
+                checks);
         if (checks.isStrict() && !code.isEmpty()) {
             throw new IllegalStateException(String.join("\n", workload.warningsBeforeSeeds()));
         }

@@ -1,17 +1,26 @@
 package dev.seaworthy.junit.typed;
 
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.GroupOutbox;
+import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.outbox.Delivery;
 import dev.seaworthy.typed.runtime.Caller;
 import dev.seaworthy.typed.runtime.MemoryMachine;
+import dev.seaworthy.typed.runtime.OutboxAdministration.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * Runs a service's real rules and tables for a unit test: on the calling thread, without ports or files, and with a
@@ -33,12 +42,19 @@ import java.util.function.Function;
 public final class ServiceTest<S> {
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
+    private static final AtomicLong GROUP_IDS = new AtomicLong();
+
+    /** By this, other tests recognize the calls that it sends them. */
+    private final long groupId = GROUP_IDS.incrementAndGet();
+
+    private final Service<S> service;
     private final LocalReplica replica;
     private final ServiceClient<S> client;
 
     private ServiceTest(Service<S> service, Instant start) {
         replica = new LocalReplica((MemoryMachine) service.inMemory(), start.truncatedTo(ChronoUnit.MILLIS));
-        client = ServiceClient.of(service.type(), replica);
+        this.service = service;
+        client = clientOf("");
     }
 
     /** A service with empty tables, at midnight UTC on 1 January 2030. */
@@ -62,6 +78,11 @@ public final class ServiceTest<S> {
      */
     public ServiceClient<S> client() {
         return client;
+    }
+
+    /** A client whose calls have this {@link Transaction#caller}. The others have none. */
+    public ServiceClient<S> clientOf(String caller) {
+        return ServiceClient.of(service.type(), replica.as(caller));
     }
 
     /** The time of the test's clock. */
@@ -93,5 +114,50 @@ public final class ServiceTest<S> {
         List<E> events = new ArrayList<>();
         replica.eventsOf(topic.name()).forEach(Caller.decoding(topic, events::add));
         return List.copyOf(events);
+    }
+
+    /** Removes the messages that wait in an outbox, and returns them in their order. */
+    public <M> List<M> take(Outbox<M> outbox) {
+        Function<String, M> decoder = ServiceSimulation.definitionOf(service).decoderOf(outbox);
+        List<M> taken = new ArrayList<>();
+        relay(outbox, delivery -> taken.add(decoder.apply(delivery.message().json())));
+        return List.copyOf(taken);
+    }
+
+    /**
+     * Has the calls that wait in an outbox executed. The callbacks of rejected ones are timers, so they run at the next
+     * {@link #advance}.
+     *
+     * @param groups gives the test that stands for a group, which may be this one; null for a deleted group
+     */
+    public void deliver(GroupOutbox<?> outbox, LongFunction<? extends ServiceTest<?>> groups) {
+        relay(outbox, delivery -> {
+            ServiceTest<?> target = groups.apply(delivery.target());
+            return target != null && (Boolean) target.replica.callAsRelay(delivery.call());
+        });
+    }
+
+    /** @param destination delivers a message, and returns whether that has had an effect */
+    private void relay(Declaration outbox, Predicate<Delivery> destination) {
+        for (Channel channel = nextOf(outbox); channel != null; channel = nextOf(outbox)) {
+            // Several groups may be one test, which must not take their calls for repetitions.
+            Delivery delivery = Delivery.of(Digest.mix(groupId) + channel.group(), channel);
+            while (delivery.phase() != Delivery.Phase.DONE) {
+                delivery = delivery.after(
+                        delivery.phase() == Delivery.Phase.DELIVER
+                                ? destination.test(delivery)
+                                : replica.callAsRelay(delivery.call()));
+            }
+        }
+    }
+
+    /** Null if no message waits. */
+    private Channel nextOf(Declaration outbox) {
+        return ((List<?>) replica.callAsRelay(Delivery.LIST_CHANNELS))
+                .stream()
+                        .map(Channel.class::cast)
+                        .filter(it -> it.outbox().equals(outbox.name()))
+                        .findFirst()
+                        .orElse(null);
     }
 }

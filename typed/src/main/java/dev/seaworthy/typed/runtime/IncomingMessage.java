@@ -1,0 +1,40 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.runtime.OutboxAdministration.Channel;
+import dev.seaworthy.typed.runtime.OutboxAdministration.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The arguments of {@link OutboxAdministration#$receive}. */
+record IncomingMessage(Channel from, Message message) {
+    private static final Contract CONTRACT = Contract.of(OutboxAdministration.class);
+    private static final ServiceMethod RECEIVE = CONTRACT.methods().get("$receive");
+
+    /** Null unless the request is such a call, for an outbox of the service. */
+    static IncomingMessage in(byte[] request, Definition definition) {
+        if (definition.outboxes.isEmpty() || !Decoder.firstStringOf(request).equals(RECEIVE.name())) {
+            return null;
+        }
+        try {
+            List<Object> arguments = Request.decode(CONTRACT, ServiceMethod.Kind.COMMAND, request, 1)
+                    .invocation()
+                    .arguments();
+            IncomingMessage incoming = new IncomingMessage((Channel) arguments.get(0), (Message) arguments.get(1));
+            return definition.outboxes.containsKey(incoming.from.outbox()) ? incoming : null;
+        } catch (InvalidValueException | LimitExceededException malformed) {
+            // It is refused like any other malformed request.
+            return null;
+        }
+    }
+
+    byte[] request() {
+        return message.json().getBytes(StandardCharsets.UTF_8);
+    }
+
+    static byte[] reply(long position, boolean hadEffect) {
+        return Reply.ofResult(position, 1, RECEIVE, hadEffect);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.Query;
+import java.util.List;
+import java.util.UUID;
+
+/** The methods through which a relay empties the outboxes. Only {@code root} and anonymous callers may read them. */
+public interface OutboxAdministration {
+    /**
+     * The messages that are delivered in order.
+     *
+     * @param group the other group; 0 for a system outside
+     */
+    record Channel(String outbox, long group) {}
+
+    /**
+     * @param id increases within its channel. It is at least the time of its call in microseconds, so that a group that
+     *     was restored from a backup does not use the ids of its lost messages again
+     * @param previous the id of the message before it; 0 for the first
+     * @param version the lowest one that can read it
+     * @param json the value, or the request for another group
+     */
+    record Message(long id, long previous, UUID uuid, int version, String json) {}
+
+    /** The channels in which messages wait. */
+    @Query
+    List<Channel> $channels();
+
+    /** The first messages of a channel. */
+    @Query
+    List<Message> $messages(Channel channel);
+
+    /**
+     * Removes the messages up to an id.
+     *
+     * @param isRejected whether that last one has had no effect, so that its callback is due
+     */
+    void $acknowledge(Channel channel, long id, boolean isRejected);
+
+    /**
+     * Executes the message of another group, unless that was done before. Returns false if it has had no effect. Only
+     * the answer for the last message is kept, so a relay must acknowledge a rejection before it sends the next.
+     *
+     * @param from names the sender
+     */
+    boolean $receive(Channel from, Message message);
+}

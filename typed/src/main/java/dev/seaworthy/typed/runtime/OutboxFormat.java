@@ -1,0 +1,74 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.Outbox;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.codec.Schema;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** The rows of one outbox. They form one table, so that they can be retired together. Immutable. */
+final class OutboxFormat {
+    static final String TABLE_PREFIX = "#outbox:";
+
+    private static final byte[] KEY_PREFIX = TABLE_PREFIX.getBytes(StandardCharsets.US_ASCII);
+
+    /** Stored by their ordinals: only append. */
+    enum Part {
+        BYTES,
+        HEADS,
+        SENDERS,
+        MESSAGES
+    }
+
+    /** The numbers that a part does not need are 0. */
+    record Key(Part part, long group, long id) {}
+
+    /** The ids of the last message that was sent to a group, and of the last that was acknowledged. */
+    record Head(long sent, long acknowledged) {}
+
+    /** The last message that a group has received from another. */
+    record Sender(long id, boolean hadEffect) {}
+
+    /** @param ifRejected the request of the callback; empty for a system outside */
+    record Stored(OutboxAdministration.Message message, String ifRejected) {}
+
+    final Declaration declaration;
+
+    /** Null for calls. */
+    final ValueFormat<?> payloads;
+
+    final TableFormat<Key, Long> bytes;
+    final TableFormat<Key, Head> heads;
+    final TableFormat<Key, Sender> senders;
+    final TableFormat<Key, Stored> messages;
+
+    OutboxFormat(Declaration declaration) {
+        this.declaration = declaration;
+        payloads = declaration instanceof Outbox<?> outbox
+                ? ValueFormat.of(outbox.messageType(), "outbox " + outbox.name())
+                : null;
+        bytes = partOf(Long.class);
+        heads = partOf(Head.class);
+        senders = partOf(Sender.class);
+        messages = partOf(Stored.class);
+    }
+
+    private <V> TableFormat<Key, V> partOf(Class<V> type) {
+        return new TableFormat<>(Table.of(TABLE_PREFIX + declaration.name(), Key.class, type));
+    }
+
+    static boolean isRowOfAny(byte[] key) {
+        return key.length > KEY_PREFIX.length
+                && Arrays.equals(key, 0, KEY_PREFIX.length, KEY_PREFIX, 0, KEY_PREFIX.length);
+    }
+
+    void describe(Schema schema) {
+        Schema.Place place = schema.root("outbox " + declaration.name(), declaration.since());
+        if (payloads == null) {
+            place.add("calls");
+        } else {
+            payloads.codec().describe(place);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package dev.seaworthy.typed.runtime;
+
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.codec.LimitExceededException;
+import dev.seaworthy.typed.runtime.OutboxFormat.Head;
+import dev.seaworthy.typed.runtime.OutboxFormat.Key;
+import dev.seaworthy.typed.runtime.OutboxFormat.Part;
+import dev.seaworthy.typed.runtime.OutboxFormat.Sender;
+import dev.seaworthy.typed.runtime.OutboxFormat.Stored;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The outboxes of a service, and the last messages from other groups, as one transaction sees them. */
+record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdministration {
+    /** A request has it as a string, which can double its size. */
+    private static final int MESSAGE_BYTES_MAX = 512 << 10;
+
+    private static final int BATCH_MESSAGES_MAX = 100;
+    private static final int BATCH_CHARACTERS_MAX = 1 << 20;
+    private static final int OVERHEAD_BYTES = 200;
+    private static final Key BYTES = new Key(Part.BYTES, 0, 0);
+
+    /** @param ifRejected empty for a system outside */
+    void add(OutboxFormat outbox, long group, UUID uuid, Request.Encoded payload, byte[] ifRejected) {
+        long bytesMax = RuntimeOptions.bytesMax(definition.options.outboxBytesMax(), tx.rows());
+        String name = outbox.declaration.name();
+        if (payload.bytes().length > MESSAGE_BYTES_MAX) {
+            throw new LimitExceededException("a message for the outbox " + name, MESSAGE_BYTES_MAX, "bytes");
+        } else if (tx.get(outbox.bytes, BYTES).orElse(0L) >= bytesMax) {
+            throw new LimitExceededException(
+                    "the outbox " + name + ", whose Relay is missing or cannot deliver,", bytesMax, "bytes");
+        }
+        Head head = headOf(outbox, group);
+        long id = Math.max(head.sent() + 1, 1_000 * tx.now().toEpochMilli());
+        Stored stored = new Stored(
+                new Message(id, head.sent(), uuid, payload.version(), text(payload.bytes())), text(ifRejected));
+        put(outbox.messages, new Key(Part.MESSAGES, group, id), stored);
+        put(outbox.heads, new Key(Part.HEADS, group, 0), new Head(id, head.acknowledged()));
+        count(outbox, sizeOf(stored));
+    }
+
+    private static String text(byte[] json) {
+        return new String(json, StandardCharsets.UTF_8);
+    }
+
+    private static long sizeOf(Stored stored) {
+        return (long) OVERHEAD_BYTES
+                + stored.message().json().length()
+                + stored.ifRejected().length();
+    }
+
+    private void count(OutboxFormat outbox, long bytes) {
+        put(outbox.bytes, BYTES, tx.get(outbox.bytes, BYTES).orElse(0L) + bytes);
+    }
+
+    private Head headOf(OutboxFormat outbox, long group) {
+        return tx.get(outbox.heads, new Key(Part.HEADS, group, 0)).orElse(new Head(0, 0));
+    }
+
+    private <V> void put(TableFormat<Key, V> part, Key key, V value) {
+        tx.write(part.encodeKey(key), part.values.encode(value, 1));
+    }
+
+    @Override
+    public List<Channel> $channels() {
+        requireRelay();
+        List<Channel> channels = new ArrayList<>();
+        definition.outboxes.forEach((name, outbox) -> new TableScan<>(tx.sourceOf(outbox.heads))
+                .prefix(Part.HEADS)
+                .entries()
+                .filter(it -> it.getValue().sent() > it.getValue().acknowledged())
+                .forEach(it -> channels.add(new Channel(name, it.getKey().group()))));
+        return channels;
+    }
+
+    @Override
+    public List<Message> $messages(Channel channel) {
+        requireRelay();
+        List<Message> batch = new ArrayList<>();
+        Iterator<Stored> waiting = firstOf(channel).iterator();
+        for (long characters = 0; characters < BATCH_CHARACTERS_MAX && waiting.hasNext(); ) {
+            Message message = waiting.next().message();
+            batch.add(message);
+            characters += message.json().length();
+        }
+        return batch;
+    }
+
+    /** Begins after the removed rows, over which a scan on disk would have to step. */
+    private Stream<Stored> firstOf(Channel channel) {
+        OutboxFormat outbox = formatOf(channel);
+        return new TableScan<>(tx.sourceOf(outbox.messages))
+                .prefix(Part.MESSAGES, channel.group())
+                .after(new Key(
+                        Part.MESSAGES,
+                        channel.group(),
+                        headOf(outbox, channel.group()).acknowledged()))
+                .values()
+                .limit(BATCH_MESSAGES_MAX);
+    }
+
+    @Override
+    public void $acknowledge(Channel channel, long id, boolean isRejected) {
+        requireRelay();
+        OutboxFormat outbox = formatOf(channel);
+        long group = channel.group();
+        firstOf(channel).takeWhile(it -> it.message().id() <= id).forEach(stored -> {
+            long removed = stored.message().id();
+            tx.write(outbox.messages.encodeKey(new Key(Part.MESSAGES, group, removed)), null);
+            put(
+                    outbox.heads,
+                    new Key(Part.HEADS, group, 0),
+                    new Head(headOf(outbox, group).sent(), removed));
+            count(outbox, -sizeOf(stored));
+            if (isRejected && removed == id && !stored.ifRejected().isEmpty()) {
+                tx.schedule(
+                        "$rejected " + stored.message().uuid(),
+                        Duration.ZERO,
+                        stored.ifRejected().getBytes(StandardCharsets.UTF_8));
+            }
+        });
+    }
+
+    /** A {@link CallBatch} executes the message in place of this method, unless it has no such outbox. */
+    @Override
+    public boolean $receive(Channel from, Message message) {
+        throw unknown(from);
+    }
+
+    /** Whether a message has had an effect; empty if it is new. */
+    Optional<Boolean> answerTo(Channel from, Message message) {
+        return senderOf(from)
+                .filter(last -> message.id() <= last.id())
+                .map(last -> message.id() < last.id() || last.hadEffect());
+    }
+
+    void onExecuted(Channel from, Message message, boolean hadEffect) {
+        long last = senderOf(from).map(Sender::id).orElse(0L);
+        if (last != message.previous()) {
+            System.getLogger(Outboxes.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "the calls from the outbox " + from.outbox() + " of group " + from.group() + " have a gap: "
+                                    + (last < message.previous()
+                                            ? "this group was restored, and has lost some that it had executed"
+                                            : "that group was restored, and has forgotten some that it had sent")
+                                    + ". Compare the data of both groups");
+        }
+        put(formatOf(from).senders, new Key(Part.SENDERS, from.group(), 0), new Sender(message.id(), hadEffect));
+    }
+
+    private Optional<Sender> senderOf(Channel from) {
+        return tx.get(formatOf(from).senders, new Key(Part.SENDERS, from.group(), 0));
+    }
+
+    private OutboxFormat formatOf(Channel channel) {
+        return Optional.ofNullable(definition.outboxes.get(channel.outbox())).orElseThrow(() -> unknown(channel));
+    }
+
+    private static RejectedException unknown(Channel channel) {
+        return new RejectedException("this version of the service has no outbox " + channel.outbox());
+    }
+
+    private void requireRelay() {
+        if (!tx.caller().orElse("root").equals("root")) {
+            throw new RejectedException("only root may use the outboxes: give the Relay its server's own handle");
+        }
+    }
+}
