@@ -26,7 +26,9 @@ public enum Variation {
     /** Replicas that compare digests also scrub their snapshots and databases, every few intervals. */
     SCRUBS(60),
     /** A new replica that compares digests gets another state from old commands than the voters have got. */
-    DIFFERENT_REPLAYS(40);
+    DIFFERENT_REPLAYS(40),
+    /** Clients ask for several backups of a member's database at once, and wait long for them. */
+    OVERLAPPING_BACKUPS(70);
 
     private final int percent;
 

@@ -11,6 +11,7 @@ import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchReply;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.server.oracle.CallFormatter;
 import java.util.List;
@@ -84,8 +85,12 @@ final class AdminWorkload {
         };
     }
 
-    /** Takes a backup, and often cancels it while its checkpoint is written. */
+    /** Takes several backups, or one that it often cancels while its checkpoint is written. */
     static void backUp(Operation operation, ClientLibrary library) {
+        if (operation.world.scenario().replica().has(Variation.OVERLAPPING_BACKUPS) && operation.draws.percent(50)) {
+            StressWorkload.burst(operation.withLongTimeout(), library, new MaintenanceRequest.Capture());
+            return;
+        }
         long cancelNanos =
                 operation.draws.between(1, operation.world.scenario().limits().electionTimeoutMinNanos()) / 3 + 1;
         (operation.draws.percent(40) ? operation.withCancellation(cancelNanos) : operation)

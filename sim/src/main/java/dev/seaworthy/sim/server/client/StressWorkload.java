@@ -89,7 +89,7 @@ final class StressWorkload {
         operation.after(Math.max(0, ttlNanos - earlyNanos), action);
     }
 
-    private static void burst(Operation operation, ClientLibrary library, Request<?> request) {
+    static void burst(Operation operation, ClientLibrary library, Request<?> request) {
         operation.begin(() -> BURST_CALLS + " times " + CallFormatter.of(request));
         for (int i = 0; i < BURST_CALLS; i++) {
             library.call(operation, request, operation::end);

@@ -105,7 +105,7 @@ final class AvailabilityOracle {
             return "the client has cancelled it";
         } else if (isForwarded(call) && isForwardingSlow(call)) {
             return "the limits of forwarding are tiny";
-        } else if (call.metLimit
+        } else if (call.metLimit && !isAdmittedCheckpoint(call)
                 || !(call.request() instanceof KvRequest.Read) && cluster.logFullNanos() >= call.arrivedNanos) {
             return "a queue or a budget is exhausted";
         } else if (call.timeoutNanos() / 100 * CallRecord.TIMED_OUT_PERCENT < boundNanos(call)
@@ -113,6 +113,13 @@ final class AvailabilityOracle {
             return "its timeout is below the bound";
         }
         return call.waitsForOthers() && call.hasTimedOut() ? "it waits for other clients" : null;
+    }
+
+    /** A limit may reject the backup of a database, but must not delay it. */
+    private boolean isAdmittedCheckpoint(CallRecord<?> call) {
+        return call.request() instanceof MaintenanceRequest.Capture
+                && cluster.spec().hasDurableApplication()
+                && call.rejection() != Cause.TOO_MANY_REQUESTS;
     }
 
     private long boundNanos(CallRecord<?> call) {
@@ -140,7 +147,7 @@ final class AvailabilityOracle {
     }
 
     private static boolean isForwarded(CallRecord<?> call) {
-        return !call.atLeader && !call.onlyReads();
+        return !call.atLeader && !call.onlyReads() && !(call.request() instanceof MaintenanceRequest.Capture);
     }
 
     private boolean isForwardingSlow(CallRecord<?> call) {
