@@ -28,7 +28,9 @@ public enum Variation {
     /** A new replica that compares digests gets another state from old commands than the voters have got. */
     DIFFERENT_REPLAYS(40),
     /** Clients ask for several backups of a member's database at once, and wait long for them. */
-    OVERLAPPING_BACKUPS(70);
+    OVERLAPPING_BACKUPS(70),
+    /** Some watch streams are not read until the heal, and a few unread events fill the memory for all streams. */
+    STALLED_WATCHERS(40);
 
     private final int percent;
 

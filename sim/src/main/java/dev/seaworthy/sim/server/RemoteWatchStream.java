@@ -6,6 +6,7 @@ import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchCore;
 import dev.seaworthy.server.watch.WatchReply;
 import dev.seaworthy.server.watch.WatchStream;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.server.oracle.StreamOracle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.function.Consumer;
  */
 public final class RemoteWatchStream {
     private static final int WINDOW_MAX = 64;
+    private static final int STALLED_WINDOW_MAX = 4;
+    private static final int STALLED_PERCENT = 50;
 
     private final Connection connection;
     private final Environment world;
@@ -25,6 +28,7 @@ public final class RemoteWatchStream {
     private final int watcher;
     private final Consumer<WatchReply> listener;
     private final boolean slow;
+    private final boolean stalled;
 
     private final ServerEnd end = new ServerEnd();
     private final ArrayDeque<WatchCommand> commands = new ArrayDeque<>();
@@ -50,7 +54,9 @@ public final class RemoteWatchStream {
         this.listener = listener;
         world = connection.world;
         slow = connection.draws.chance(world.spec().slowReaderPpm());
-        credit = connection.draws.logUniform(1, WINDOW_MAX);
+        stalled =
+                world.scenario().replica().has(Variation.STALLED_WATCHERS) && connection.draws.percent(STALLED_PERCENT);
+        credit = connection.draws.logUniform(1, stalled ? STALLED_WINDOW_MAX : WINDOW_MAX);
         call.carry(this);
     }
 
@@ -123,8 +129,7 @@ public final class RemoteWatchStream {
             }
         }
         // The window update needs no message of its own, since nothing depends on its order.
-        boolean delayed = slow && world.now() < world.scenario().healNanos();
-        server.schedule(world.now() + (delayed ? call.slowReadNanos() / 4 : 0), () -> {
+        server.schedule(world.now() + readDelayNanos(), () -> {
             boolean blocked = credit <= 0;
             credit += replies.size();
             if (credit > 0) {
@@ -136,6 +141,14 @@ public final class RemoteWatchStream {
                 server.watches.post(now -> core().onCredit(now, end));
             }
         });
+    }
+
+    private long readDelayNanos() {
+        long untilHealNanos = world.scenario().healNanos() - world.now();
+        if (untilHealNanos <= 0) {
+            return 0;
+        }
+        return stalled ? untilHealNanos : slow ? call.slowReadNanos() / 4 : 0;
     }
 
     private final class ServerEnd implements WatchStream {

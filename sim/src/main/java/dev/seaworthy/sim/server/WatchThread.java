@@ -6,6 +6,8 @@ import dev.seaworthy.server.watch.WatchBufferLimits;
 import dev.seaworthy.server.watch.WatchCore;
 import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.server.oracle.WatchBufferOracle;
 import dev.seaworthy.sim.world.MachineClock;
 import java.util.ArrayDeque;
@@ -17,6 +19,12 @@ final class WatchThread {
 
     /** One event with a short value. */
     private static final int TINY_BATCH_BYTES = 120;
+
+    /** From so much on, each part of the memory has at least one byte. */
+    private static final int SCARCE_BYTES_MIN = 16;
+
+    /** A few events. */
+    private static final int SCARCE_BYTES_MAX = 1_000;
 
     private final Environment world;
     private final SimServer server;
@@ -45,11 +53,13 @@ final class WatchThread {
         views = new ViewQueue(first);
         WatchLimits limits = world.spec().watchLimits();
         // In proportion to the drawn limits, so that slow readers reach both.
-        WatchBufferLimits buffers = WatchBufferLimits.of(
-                2L * limits.turnBatchesMax() * limits.batchBytes(),
-                1 + limits.lingerNanos() / 4,
-                TINY_BATCH_BYTES,
-                limits.batchBytes());
+        long bytesMax = 2L * limits.turnBatchesMax() * limits.batchBytes();
+        if (world.scenario().replica().has(Variation.STALLED_WATCHERS)) {
+            bytesMax = new DrawSequence(world.draws(), RandomStream.WATCH, server.node, 0)
+                    .logUniform(SCARCE_BYTES_MIN, SCARCE_BYTES_MAX);
+        }
+        WatchBufferLimits buffers =
+                WatchBufferLimits.of(bytesMax, 1 + limits.lingerNanos() / 4, TINY_BATCH_BYTES, limits.batchBytes());
         core = new WatchCore(views, limits, buffers);
         oracle = new WatchBufferOracle(world, server.node, buffers);
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Checks that the unread events of a process's watch streams are bounded, that only stalled streams are aborted, and
- * that a stream with credit does not wait while a reserve has space for its events.
+ * that a stream with credit does not wait while a reserve has space for its events, or only for stalled streams.
  */
 public final class WatchBufferOracle {
     private static final int PAIR_BYTES = 72;
@@ -37,6 +37,10 @@ public final class WatchBufferOracle {
     private static final class Progress {
         private final List<Batch> inMemory = new ArrayList<>();
         private long sentBytes;
+
+        /** When it last sent events, on the clock of its machine. */
+        private long sentNanos;
+
         private boolean hasCredit = true;
         private boolean hasEnded;
     }
@@ -62,6 +66,7 @@ public final class WatchBufferOracle {
                 progress.sentBytes);
         progress.inMemory.add(batch);
         progress.sentBytes += batch.bytes();
+        progress.sentNanos = cluster.machine(node).clock().now();
         if (credit <= 1) {
             long bytes =
                     reply.events().stream().mapToLong(it -> it.key().length).sum();
@@ -119,9 +124,25 @@ public final class WatchBufferOracle {
                             "READER_WAITS",
                             node(node),
                             " withholds " + due.bytes() + " bytes from a watcher that reads, because others do not");
+                } else if (due.bytes() > 0
+                        && streams.values().stream().allMatch(it -> it.inMemory.isEmpty() || isStalled(it))) {
+                    cluster.report(
+                            WatchOracle.WATCHES,
+                            "STALLED_STREAM_KEPT",
+                            node(node),
+                            " withholds " + due.bytes()
+                                    + " bytes from a watcher that reads, but aborts no stalled stream");
                 }
             }
         });
+    }
+
+    /** Whether its client has used up the time that {@link WatchBufferLimits#stallNanos} allows for its events. */
+    private boolean isStalled(Progress progress) {
+        long bytes = progress.inMemory.stream().mapToLong(Batch::bytes).sum();
+        long allowedNanos = limits.stallNanos()
+                * (1 + 2 * bytes / cluster.spec().watchLimits().batchBytes());
+        return cluster.machine(node).clock().now() - progress.sentNanos > allowedNanos;
     }
 
     private static boolean hasSpace(WatchBufferLimits.Reserve reserve, Batch batch, List<Batch> inMemory) {
