@@ -30,7 +30,9 @@ public enum Variation {
     /** Clients ask for several backups of a member's database at once, and wait long for them. */
     OVERLAPPING_BACKUPS(70),
     /** Some watch streams are not read until the heal, and a few unread events fill the memory for all streams. */
-    STALLED_WATCHERS(40);
+    STALLED_WATCHERS(40),
+    /** When hosts are at rest, a backup of a database meets a damaged block, with or without a quorum. */
+    DAMAGED_BACKUPS(60);
 
     private final int percent;
 

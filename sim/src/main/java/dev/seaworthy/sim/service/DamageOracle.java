@@ -78,9 +78,20 @@ public final class DamageOracle {
         }
     }
 
+    /** Damages a block that only checkpoints read. Returns false if there is other damage, or too few intact copies. */
+    public boolean injectIntoCheckpoints(int target) {
+        if (node != 0 || !hasOtherCopies(target)) {
+            return false;
+        }
+        node = target;
+        accesses.clear();
+        accesses.add(Access.CHECKPOINT);
+        return true;
+    }
+
     /** The database in place at a node is read. */
     public void onAccess(int reader, Access access) {
-        if (reader == node && accesses.contains(access) && hasOtherCopies()) {
+        if (reader == node && accesses.contains(access) && hasOtherCopies(node)) {
             isMet = true;
             waitedNanos = 0;
             watch();
@@ -88,8 +99,8 @@ public final class DamageOracle {
         }
     }
 
-    private boolean hasOtherCopies() {
-        return model.isMember(node)
+    private boolean hasOtherCopies(int damaged) {
+        return model.isMember(damaged)
                 && model.replicas.oracles().committedConfiguration().voters().size() >= VOTERS_MIN
                 && IntStream.rangeClosed(1, world.scenario().nodes())
                         .mapToObj(model.replicas::replica)

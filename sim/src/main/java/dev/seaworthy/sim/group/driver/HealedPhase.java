@@ -6,13 +6,15 @@ import dev.seaworthy.sim.group.RemovedHostOracle;
 import dev.seaworthy.sim.group.driver.ConvergenceOracle.Defect;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
+import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.World;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /**
  * What hosts must do after the heal: come to rest without any request, answer a client in every group, come to rest
- * again, give a backup of a database, do the same after a final {@link GroupDisaster}, and ignore the removed hosts.
+ * again, give a backup of a database, repair one whose backup meets damage, do the same after a final
+ * {@link GroupDisaster}, and ignore the removed hosts.
  */
 final class HealedPhase {
 
@@ -48,8 +50,16 @@ final class HealedPhase {
     }
 
     void onHealed() {
-        awaitService(() -> new GroupBackupOracle(cluster)
-                .checkDatabase(() -> world.after(world.scenario().hosts().restNanos(), this::finish)));
+        awaitService(() -> new GroupBackupOracle(cluster).checkDatabase(this::damageBackup));
+    }
+
+    private void damageBackup() {
+        Runnable rest = () -> world.after(world.scenario().hosts().restNanos(), this::finish);
+        if (world.scenario().replica().has(Variation.DAMAGED_BACKUPS)) {
+            new DamagedBackupOracle(cluster).check(() -> awaitService(rest), rest);
+        } else {
+            rest.run();
+        }
     }
 
     private void finish() {
