@@ -300,6 +300,10 @@ public final class KvServer implements AutoCloseable {
         return node.listening();
     }
 
+    OpsPages<NodeStatus> ops() {
+        return ops;
+    }
+
     /** The address of the probes and metrics; empty if they are not configured. */
     public Optional<HostPort> opsAddress() {
         return ops.listenAddress();

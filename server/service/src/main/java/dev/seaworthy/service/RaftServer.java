@@ -6,6 +6,7 @@ import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
+import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.ClusterGrpc;
@@ -28,11 +29,15 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +64,9 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
     private final Optional<HostPort> clientAddress;
     private final Object closeLock = new Object();
     private boolean closed;
+
+    /** Null unless the member has halted. */
+    private volatile NodeHalt halted;
 
     /**
      * A member of the cluster.
@@ -338,6 +346,36 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
         return server.opsAddress();
     }
 
+    /**
+     * Makes the checks of {@code /readyz}, which include a linearizable read. Blocks for a few seconds at most.
+     *
+     * @return the reasons of the failed checks, by their names; empty if requests should be sent to this member
+     */
+    public Map<String, String> checkReadiness() {
+        return failures(server.ops()::readiness);
+    }
+
+    /**
+     * The same for {@code /livez}, which does not depend on other members.
+     *
+     * @return empty unless the member has halted or is stuck, so that it should be restarted
+     */
+    public Map<String, String> checkLiveness() {
+        return failures(server.ops()::liveness);
+    }
+
+    private Map<String, String> failures(Supplier<CompletableFuture<List<HealthCheckResult>>> probe) {
+        NodeHalt halt = halted;
+        if (halt != null) {
+            return Map.of("replica", "it has halted with " + halt.code() + ": " + halt.evidence());
+        }
+        Map<String, String> failures = new LinkedHashMap<>();
+        probe.get().join().stream()
+                .filter(check -> !check.isPassed())
+                .forEach(check -> failures.put(check.name(), check.trouble()));
+        return Collections.unmodifiableMap(failures);
+    }
+
     /** This member's metrics, without those of the JVM, for your Prometheus registry; one member per registry. */
     public MultiCollector metrics() {
         return server.metrics();
@@ -366,6 +404,7 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
     }
 
     private void closeAfter(NodeHalt halt) {
+        halted = halt;
         close("node " + nodeId() + " has halted: " + halt.evidence());
     }
 

@@ -89,7 +89,11 @@ final class HealthProbes<S> {
 
     /** Whether the process should keep running. */
     CompletableFuture<OpsResponse> live(boolean verbose) {
-        return ask().thenApply(now -> OpsResponse.of("livez", List.of(now.liveness()), verbose));
+        return liveness().thenApply(checks -> OpsResponse.of("livez", checks, verbose));
+    }
+
+    CompletableFuture<List<HealthCheckResult>> liveness() {
+        return ask().thenApply(now -> List.of(now.liveness()));
     }
 
     private CompletableFuture<ProcessHealth> ask() {
@@ -113,7 +117,7 @@ final class HealthProbes<S> {
         return checks(names).thenApply(checks -> OpsResponse.of("readyz", checks, verbose));
     }
 
-    private CompletableFuture<List<HealthCheckResult>> checks(Set<String> names) {
+    CompletableFuture<List<HealthCheckResult>> checks(Set<String> names) {
         Subject<S> running = subject;
         if (running == null || stopping) {
             return CompletableFuture.completedFuture(judge(null).readiness(names));

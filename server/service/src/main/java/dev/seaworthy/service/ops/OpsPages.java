@@ -1,6 +1,7 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -122,6 +123,16 @@ public final class OpsPages<S> implements PageProvider, AutoCloseable {
             checks.removeAll(List.of("leader", Health.PROGRESS));
         }
         return checks;
+    }
+
+    /** The checks of {@code /livez}. */
+    public CompletableFuture<List<HealthCheckResult>> liveness() {
+        return probes.liveness();
+    }
+
+    /** The checks of {@code /readyz}. */
+    public CompletableFuture<List<HealthCheckResult>> readiness() {
+        return probes.checks(readinessChecks(Set.of()));
     }
 
     /** The metrics for another registry, which has those of the process already. */
