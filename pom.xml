@@ -45,6 +45,7 @@
         <module>typed</module>
         <module>testing/junit</module>
         <module>server/service</module>
+        <module>server/spring</module>
         <module>testing/sweep</module>
         <module>testing/zoo</module>
         <module>testing/campaign</module>

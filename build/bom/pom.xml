@@ -113,6 +113,11 @@
                 <artifactId>seaworthy-service</artifactId>
                 <version>${project.version}</version>
             </dependency>
+            <dependency>
+                <groupId>dev.seaworthy</groupId>
+                <artifactId>seaworthy-spring-boot-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 

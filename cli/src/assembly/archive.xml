@@ -152,6 +152,12 @@
             <destName>seaworthy-service-${project.version}.pom</destName>
             <fileMode>0644</fileMode>
         </file>
+        <file>
+            <source>../server/spring/pom.xml</source>
+            <outputDirectory>maven/dev/seaworthy/seaworthy-spring-boot-starter/${project.version}</outputDirectory>
+            <destName>seaworthy-spring-boot-starter-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
+        </file>
     </files>
     <fileSets>
         <fileSet>

@@ -41,6 +41,7 @@ class DependencyRulesTest {
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
             entry("service", Set.of("engine", "storage", "kv", "server", "node", "etcd", "retry", "client")),
+            entry("spring", Set.of("engine", "storage", "node", "client", "service", "typed")),
             entry("sweep", Set.of("engine", "storage", "kv", "server", "sim", "node", "service", "typed")),
             entry("zoo", Set.of("engine", "storage", "sim", "sweep")),
             entry("campaign", Set.of("engine", "storage", "kv", "checker", "sim", "sweep", "zoo")),
@@ -126,7 +127,7 @@ class DependencyRulesTest {
     @Test
     void everyModuleHasDependencyRules() throws IOException {
         for (String module : Project.modules().keySet()) {
-            assertTrue(MODULES.containsKey(module), "say which modules " + module + " may use");
+            assertTrue(MODULES.containsKey(packageOf(module)), "say which modules " + module + " may use");
         }
     }
 
@@ -142,8 +143,9 @@ class DependencyRulesTest {
                     || Project.sources(module, "src/main/java").stream()
                             .anyMatch(file -> !file.endsWith("package-info.java"));
             boolean hasClasses = Project.classes().stream()
-                    .anyMatch(type ->
-                            below(type, Project.BASE).filter(module::equals).isPresent());
+                    .anyMatch(type -> below(type, Project.BASE)
+                            .filter(packageOf(module)::equals)
+                            .isPresent());
             assertEquals(hasSources, hasClasses, "sources and classes of module " + module);
             seen += hasClasses ? 1 : 0;
         }
@@ -187,6 +189,17 @@ class DependencyRulesTest {
     }
 
     @Test
+    void onlyTheStarterUsesSpringBootAndMicrometer() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(Project.BASE + ".spring..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.springframework.boot..", "org.springframework.context..", "io.micrometer..")
+                .check(Project.classes());
+    }
+
+    @Test
     void coreUsesNoThreads() {
         noClasses()
                 .that()
@@ -213,6 +226,10 @@ class DependencyRulesTest {
                 .beFinal()
                 .because("two worlds in one process must not hear of each other")
                 .check(Project.classes());
+    }
+
+    private static String packageOf(String module) {
+        return module.equals("spring-boot-starter") ? "spring" : module;
     }
 
     /** Every use, in a part of {@code base}, of another part that {@code arrows} does not grant it. */

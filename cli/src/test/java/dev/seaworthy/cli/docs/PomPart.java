@@ -33,7 +33,7 @@ final class PomPart {
         TreeSet<String> made = new TreeSet<>();
         for (String module : Pages.modules(root)) {
             made.add(first(
-                    "<artifactId>(seaworthy-[a-z]+)<", root.resolve(module).resolve("pom.xml")));
+                    "<artifactId>(seaworthy-[a-z-]+)<", root.resolve(module).resolve("pom.xml")));
         }
         String managed = Files.readString(root.resolve("build/bom/pom.xml"));
         NodeList dependencies = part.getElementsByTagName("dependency");

@@ -20,7 +20,7 @@ import java.util.spi.ToolProvider;
  */
 final class UserRepository {
     private static final StandardCopyOption REPLACE = StandardCopyOption.REPLACE_EXISTING;
-    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(seaworthy-[a-z]+)<");
+    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(seaworthy-[a-z-]+)<");
 
     private UserRepository() {}
 

@@ -1,0 +1,146 @@
+package dev.seaworthy.spring;
+
+import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.service.RaftServerBuilder;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.typed.Relay;
+import dev.seaworthy.typed.Service;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Starts the member, adds its relay, and reacts to its halt.
+ *
+ * <p>Spring closes the server like any other bean: after the web server has stopped, and after the beans that use it.
+ */
+final class MemberLifecycle implements SmartInitializingSingleton, DisposableBean {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
+
+    private final ConfigurableApplicationContext context;
+    private final SeaworthyProperties properties;
+    private Path temporaryDirectory;
+
+    MemberLifecycle(ConfigurableApplicationContext context, SeaworthyProperties properties) {
+        this.context = context;
+        this.properties = properties;
+    }
+
+    RaftServer start(Service<?> service, Stream<RaftServerCustomizer> customizers) throws IOException {
+        if (relayNames().isEmpty()) {
+            // Fails now, and not after waiting for the other members. The listener is never used.
+            listenerOf(Relay.of(service), null);
+        }
+        RaftServerBuilder server = RaftServer.builder();
+        customizers.forEach(it -> it.customize(server));
+        if (properties.isEmpty()) {
+            temporaryDirectory = Files.createTempDirectory("seaworthy-development-");
+            server.nodeId(1).members(Map.of(1L, HostPort.anyLoopback())).directory(temporaryDirectory);
+            LOG.warn(
+                    "No seaworthy.* property is set: starting one member for development. Its data in {} is deleted"
+                            + " at shutdown. To keep data, set seaworthy.node-id, seaworthy.members and"
+                            + " seaworthy.directory",
+                    temporaryDirectory);
+        } else {
+            properties.applyTo(server);
+            LOG.info(
+                    "Starting Seaworthy member {} in {}. If that is empty, it waits for the members {}",
+                    properties.nodeId(),
+                    properties.directory(),
+                    properties.members());
+        }
+        if (properties.tables() == SeaworthyProperties.Tables.DISK) {
+            server.durableStateMachine(service.onDisk());
+        } else {
+            server.stateMachine(service.inMemory());
+        }
+        return startInterruptibly(server.haltListener(this::onHalt));
+    }
+
+    /** A new member waits for the others without a timeout, and Boot's shutdown hook would wait for it. */
+    private RaftServer startInterruptibly(RaftServerBuilder server) throws InterruptedIOException {
+        Thread hook = new Thread(Thread.currentThread()::interrupt, "seaworthy-interrupt-start");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            return server.start();
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException | IllegalArgumentException | IllegalStateException | StoreException e) {
+            throw properties.explain(e);
+        } finally {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException shuttingDown) {
+                LOG.info("The process was stopped while its member was starting");
+            }
+        }
+    }
+
+    /** The relay is added last, so that its handlers can use the client. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        RaftServer server = context.getBean(SeaworthyAutoConfiguration.SERVER, RaftServer.class);
+        for (String name : relayNames()) {
+            server.addLeadershipListener(listenerOf(context.getBean(name, Relay.class), server));
+            // The member closes before the beans that deliver its messages.
+            context.getBeanFactory().registerDependentBean(name, SeaworthyAutoConfiguration.SERVER);
+        }
+    }
+
+    private List<String> relayNames() {
+        List<String> names = List.of(context.getBeanNamesForType(Relay.class, true, false));
+        if (names.size() > 1) {
+            throw new SetupException(
+                    "There are several Relay beans: " + names, "Declare one, and call Relay.to for each outbox.");
+        }
+        return names;
+    }
+
+    private static LeadershipListener listenerOf(Relay relay, StateMachineHandle server) {
+        try {
+            return relay.on(server);
+        } catch (IllegalStateException e) {
+            throw new SetupException(
+                    "The service's messages cannot be delivered: " + e.getMessage(),
+                    "Declare a Relay bean with a handler for each Outbox: Relay.of(service).to(OUTBOX, handler).",
+                    e);
+        }
+    }
+
+    private void onHalt(NodeHalt halt) {
+        boolean probed = context.containsBean("livenessStateHealthIndicator");
+        LOG.error(
+                "The Seaworthy member has halted with {}: {}. {}",
+                halt.code(),
+                halt.evidence(),
+                probed ? "The liveness probe now fails" : "Closing the application, which has no liveness probe");
+        try {
+            AvailabilityChangeEvent.publish(context, halt, LivenessState.BROKEN);
+        } finally {
+            if (!probed) {
+                context.close();
+            }
+        }
+    }
+
+    @Override
+    public void destroy() throws IOException {
+        FileSystemUtils.deleteRecursively(temporaryDirectory);
+    }
+}

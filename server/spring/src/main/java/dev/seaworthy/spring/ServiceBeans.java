@@ -1,0 +1,59 @@
+package dev.seaworthy.spring;
+
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.typed.CallTracer;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Defines a {@code ServiceClient<S>} and an {@code S} for the bean of type {@code Service<S>}. A {@code @Bean} method
+ * could not have these types.
+ */
+final class ServiceBeans implements BeanFactoryPostProcessor {
+    private static final String CLIENT = "seaworthyClient";
+    private static final String REMEDY = "Declare one @Bean method that returns Service<YourInterface>.";
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        String[] names = beans.getBeanNamesForType(Service.class, true, false);
+        if (names.length != 1) {
+            throw new SetupException(
+                    "The Seaworthy starter needs exactly one Service bean, but found " + List.of(names), REMEDY);
+        }
+        Class<?> type = beans.containsBeanDefinition(names[0])
+                ? beans.getMergedBeanDefinition(names[0]).getResolvableType().resolveGeneric(0)
+                : null;
+        if (type == null || !type.isInterface()) {
+            throw new SetupException("The type of the bean " + names[0] + " does not name its interface", REMEDY);
+        }
+        BeanDefinitionRegistry registry = (BeanDefinitionRegistry) beans;
+        registry.registerBeanDefinition(
+                CLIENT,
+                define(
+                        ResolvableType.forClassWithGenerics(ServiceClient.class, type),
+                        SeaworthyAutoConfiguration.SERVER,
+                        () -> ServiceClient.of(type, beans.getBean(SeaworthyAutoConfiguration.SERVER, RaftServer.class))
+                                .withTracer(beans.getBean(CallTracer.class))));
+        registry.registerBeanDefinition(
+                "seaworthyBlockingClient",
+                define(
+                        ResolvableType.forClass(type),
+                        CLIENT,
+                        () -> beans.getBean(CLIENT, ServiceClient.class).blocking()));
+    }
+
+    private static RootBeanDefinition define(ResolvableType type, String dependency, Supplier<?> instance) {
+        RootBeanDefinition definition = new RootBeanDefinition();
+        definition.setTargetType(type);
+        definition.setDependsOn(dependency);
+        definition.setInstanceSupplier(instance);
+        return definition;
+    }
+}

@@ -1,0 +1,275 @@
+package dev.seaworthy.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.Relay;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+import io.micrometer.observation.transport.ReceiverContext;
+import io.micrometer.observation.transport.SenderContext;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.ResolvableType;
+
+/** Applications on the oldest supported Boot, without a web server. The example has one, and also runs on Boot 4. */
+@Timeout(120)
+class StarterTest {
+    private static final String PROBES = "--management.endpoint.health.probes.enabled=true";
+
+    @TempDir
+    Path data;
+
+    static final class FastElections {
+        @Bean
+        RaftServerCustomizer elections() {
+            return server -> server.electionTimeout(Duration.ofMillis(100));
+        }
+    }
+
+    @ImportAutoConfiguration({ApplicationAvailabilityAutoConfiguration.class, SeaworthyAutoConfiguration.class})
+    static final class WithoutActuator {}
+
+    static final class WithoutRelay {
+        @Bean
+        Service<Clinic> service() {
+            return new ClinicApplication().service(new Clinic.Settings(1));
+        }
+    }
+
+    static final class WithRelay {
+        @Bean
+        Relay relay(Service<Clinic> service) {
+            return Relay.of(service).to(Clinic.CONFIRMATIONS, (id, visit) -> {});
+        }
+    }
+
+    /** Passes a header as a tracing library does. */
+    static final class Propagation implements ObservationHandler<Observation.Context> {
+        final List<String> received = new CopyOnWriteArrayList<>();
+
+        @Override
+        public boolean supportsContext(Observation.Context context) {
+            return true;
+        }
+
+        @Override
+        public void onStart(Observation.Context context) {
+            if (context instanceof SenderContext<?> sender) {
+                send(sender);
+            } else if (context instanceof ReceiverContext<?> receiver) {
+                received.add(receive(receiver));
+            }
+        }
+
+        private static <C> void send(SenderContext<C> context) {
+            context.getSetter().set(context.getCarrier(), "trace", "from " + context.getContextualName());
+        }
+
+        private static <C> String receive(ReceiverContext<C> context) {
+            return context.getGetter().get(context.getCarrier(), "trace");
+        }
+    }
+
+    @Test
+    void twoBeansGiveAMemberForDevelopmentWithItsClientRelayHealthAndObservations() throws Exception {
+        RaftServer server;
+        try (var app = run(List.of(ClinicApplication.class, Propagation.class), PROBES, "--clinic.visits-max=1")) {
+            server = app.getBean(RaftServer.class);
+            ServiceClient<Clinic> client = app.<ServiceClient<Clinic>>getBeanProvider(
+                            ResolvableType.forClassWithGenerics(ServiceClient.class, Clinic.class))
+                    .getObject();
+            assertEquals(1, client.withKey("a").blocking().book("ann"));
+            assertEquals(1, client.withKey("a").blocking().book("ann"));
+            assertThrows(
+                    RejectedException.class, () -> app.getBean(Clinic.class).book("ann"));
+            assertEquals(
+                    "ann true", app.getBean(ClinicApplication.Mailer.class).sent.take());
+
+            assertEquals(List.of("UP", "UP", "UP"), health(app));
+            assertEquals(
+                    "from Clinic.book", app.getBean(Propagation.class).received.get(0));
+            MeterRegistry meters = app.getBean(MeterRegistry.class);
+            assertEquals(1, meters.get("seaworthy_node_answers").gauge().value());
+            assertNotNull(
+                    meters.get("etcd_disk_wal_fsync_duration_seconds_count").functionCounter());
+            for (String name : List.of("seaworthy.client", "seaworthy.rules")) {
+                assertEquals(
+                        1,
+                        meters.get(name)
+                                .tags("method", "book", "error", "RejectedException")
+                                .timer()
+                                .count());
+            }
+        }
+        assertFalse(server.checkReadiness().isEmpty());
+    }
+
+    @Tag("slow")
+    @Test
+    void tablesOnDiskSurviveARestartAlsoWithLazyBeans() throws Exception {
+        String[] settings = member("tables=disk", "log-store=segments", "client-address=127.0.0.1:0");
+        try (var app = run(List.of(ClinicApplication.class), settings)) {
+            assertEquals(1, app.getBean(Clinic.class).book("ann"));
+            assertTrue(app.getBean(RaftServer.class).clientAddress().isPresent());
+            assertNotNull(app.getBean(MeterRegistry.class).getMeters().stream()
+                    .filter(it -> it.getId().getName().startsWith("seaworthy_durable_"))
+                    .findAny()
+                    .orElse(null));
+        }
+        try (var app = builder(List.of(ClinicApplication.class))
+                .lazyInitialization(true)
+                .run(settings)) {
+            assertEquals(2, app.getBean(Clinic.class).book("bob"));
+            assertTrue(app.getBean(ClinicApplication.Mailer.class).sent.take().endsWith("true"));
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void haltFailsTheProbes() throws Exception {
+        try (var app = run(List.of(ClinicApplication.class, FailingDisk.class), PROBES)) {
+            halt(app);
+            assertEquals(List.of("DOWN", "OUT_OF_SERVICE", "DOWN"), health(app));
+            assertTrue(
+                    app.getBean(RaftServer.class).checkLiveness().get("replica").contains("halted"));
+        }
+    }
+
+    @Test
+    void haltClosesAnApplicationWithoutALivenessProbe() throws Exception {
+        try (var app = run(List.of(WithoutActuator.class, WithoutRelay.class, WithRelay.class, FailingDisk.class))) {
+            CountDownLatch closed = new CountDownLatch(1);
+            app.addApplicationListener(event -> {
+                if (event instanceof ContextClosedEvent) {
+                    closed.countDown();
+                }
+            });
+            halt(app);
+            closed.await();
+        }
+    }
+
+    private static void halt(ConfigurableApplicationContext app) throws Exception {
+        FailingDisk disk = app.getBean(FailingDisk.class);
+        Clinic clinic = app.getBean(Clinic.class);
+        clinic.visitsOf("ann");
+        disk.failed = true;
+        assertThrows(RuntimeException.class, () -> clinic.book("ann"));
+        assertNotNull(disk.halt.get());
+    }
+
+    @Test
+    void missingBeansAreNamed() throws IOException {
+        assertFails("exactly one Service bean", List.of(WithoutActuator.class));
+        // This fails before the member opens a port, or waits for the other one.
+        try (var own = new ServerSocket(0);
+                var other = new ServerSocket(0)) {
+            assertFails(
+                    "confirmations has no handler.*Declare a Relay bean",
+                    List.of(WithoutActuator.class, WithoutRelay.class),
+                    "--seaworthy.node-id=1",
+                    "--seaworthy.members=1=127.0.0.1:" + own.getLocalPort() + ",2=127.0.0.1:" + other.getLocalPort(),
+                    "--seaworthy.directory=" + data);
+        }
+    }
+
+    @Test
+    void badPropertiesAreNamedWithTheirRemedy() {
+        List<Class<?>> app = List.of(WithoutActuator.class, WithoutRelay.class, WithRelay.class);
+        assertFails("seaworthy.node-id is not set.*remove all", app, "--seaworthy.tables=disk");
+        assertFails("seaworthy.members is not set", app, "--seaworthy.node-id=1", "--seaworthy.members=");
+        assertFails("seaworthy.member] were left unbound", app, "--seaworthy.member=1");
+        assertFails("seaworthy.client-address is invalid.*host:port", app, member("client-address=80"));
+        assertFails("seaworthy.tls.certificate is not set", app, member("tls.key=key.pem"));
+        assertFails("seaworthy.tls.certificate is not the path", app, member("tls.certificate=missing.pem"));
+        assertFails("omit seaworthy.join=true", app, member("join=true"));
+        assertFails(
+                "node 2 is not among .*correct seaworthy.node-id",
+                app,
+                "--seaworthy.node-id=2",
+                "--seaworthy.members=1=127.0.0.1:0",
+                "--seaworthy.directory=" + data);
+    }
+
+    @Test
+    void metadataAndManualDescribeEveryProperty() throws IOException {
+        Path home = Path.of(System.getProperty("seaworthy.home"));
+        String manual = Files.readString(home.resolve("docs/embedders/spring-boot.md"));
+        String metadata = Files.readString(
+                home.resolve("server/spring/src/main/resources/META-INF/spring-configuration-metadata.json"));
+        for (String name : names("seaworthy", SeaworthyProperties.class).toList()) {
+            assertTrue(metadata.contains('"' + name + '"') && manual.contains('`' + name + '`'), name);
+        }
+    }
+
+    private static Stream<String> names(String prefix, Class<?> type) {
+        return !type.isRecord()
+                ? Stream.of(prefix.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT))
+                : Stream.of(type.getRecordComponents()).flatMap(it -> names(prefix + "." + it.getName(), it.getType()));
+    }
+
+    private String[] member(String... others) {
+        return Stream.concat(Stream.of("node-id=1", "members=1=127.0.0.1:0", "directory=" + data), Stream.of(others))
+                .map(it -> "--seaworthy." + it)
+                .toArray(String[]::new);
+    }
+
+    private static void assertFails(String pattern, List<Class<?>> sources, String... arguments) {
+        Exception failure =
+                assertThrows(Exception.class, () -> run(sources, arguments).close());
+        FailureAnalysis analysis = new SetupException.Analyzer().analyze(failure);
+        String said = analysis == null
+                ? NestedExceptionUtils.getMostSpecificCause(failure).getMessage()
+                : analysis.getDescription() + " " + analysis.getAction();
+        assertTrue(said.matches("(?s).*" + pattern + ".*"), said);
+    }
+
+    private static List<String> health(ConfigurableApplicationContext app) {
+        return Stream.of("liveness", "readiness", "seaworthy")
+                .map(it -> app.getBean(HealthEndpoint.class)
+                        .healthForPath(it)
+                        .getStatus()
+                        .getCode())
+                .toList();
+    }
+
+    private static ConfigurableApplicationContext run(List<Class<?>> sources, String... arguments) {
+        return builder(sources).run(arguments);
+    }
+
+    private static SpringApplicationBuilder builder(List<Class<?>> sources) {
+        return new SpringApplicationBuilder(sources.toArray(Class<?>[]::new))
+                .sources(FastElections.class)
+                .properties("spring.main.banner-mode=off", "logging.level.root=warn");
+    }
+}
