@@ -4,7 +4,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>3.5.16</version>
+        <version>4.2.0</version>
         <relativePath/>
     </parent>
     <groupId>com.example</groupId>
@@ -14,12 +14,7 @@
     <dependencies>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-service</artifactId>
-            <version>0.5.0</version>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-typed</artifactId>
+            <artifactId>seaworthy-spring-boot-starter</artifactId>
             <version>0.5.0</version>
         </dependency>
         <dependency>
@@ -29,6 +24,10 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-registry-prometheus</artifactId>
         </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>

@@ -1,7 +1,6 @@
 package com.example;
 
 import dev.seaworthy.typed.Query;
-import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Transaction;
 
@@ -15,7 +14,6 @@ interface Counter {
 
     record Rules(Transaction tx) implements Counter {
         static final Table<String, Long> VALUES = Table.of("values", String.class, Long.class);
-        static final Service<Counter> SERVICE = Service.of(Counter.class, Rules::new);
 
         @Override
         public long increment() {

@@ -85,6 +85,7 @@ class UserProjectsTest {
         copySample("job-queue", "durable");
         copySample("sharded-counters", "sharded");
         copySample("spring-boot", "spring");
+        copySpringSampleForOldestBoot();
         write("jqwik", ours, jqwik);
         write("jqwik-junit-5", ours, olderJqwik);
 
@@ -105,6 +106,8 @@ class UserProjectsTest {
                         "as-shown",
                         scores,
                         "spring",
+                        "CounterApplicationTest 1 of 1, CounterClusterTest 1 of 1",
+                        "spring-oldest",
                         "CounterApplicationTest 1 of 1",
                         "sample",
                         "BoxOfficeTest 1 of 1",
@@ -128,7 +131,7 @@ class UserProjectsTest {
         Path copy = Files.createDirectory(home.resolve(project));
         Path pom = Files.copy(example.resolve("pom.xml"), copy.resolve("pom.xml"));
         assertTrue(
-                project.equals("spring") || Files.readString(pom).contains(OLDEST_JUNIT),
+                name.equals("spring-boot") || Files.readString(pom).contains(OLDEST_JUNIT),
                 "the sample stands for the oldest JUnit");
         try (Stream<Path> files = Files.walk(example.resolve("src"))) {
             for (Path file : files.toList()) {
@@ -136,6 +139,21 @@ class UserProjectsTest {
             }
         }
         projects.add(project);
+    }
+
+    /** With the version of Boot against which the starter is compiled, and without the test of three members. */
+    private void copySpringSampleForOldestBoot() throws IOException {
+        copySample("spring-boot", "spring-oldest");
+        Matcher oldest = Pattern.compile("<spring-boot.version>([^<]+)<")
+                .matcher(Files.readString(ROOT.resolve("server/spring/pom.xml")));
+        assertTrue(oldest.find());
+        Path pom = home.resolve("spring-oldest/pom.xml");
+        Files.writeString(
+                pom,
+                Files.readString(pom)
+                        .replaceFirst("<version>[^<]+<", "<version>" + oldest.group(1) + "<")
+                        .replace("spring-boot-counter", "spring-oldest"));
+        Files.delete(home.resolve("spring-oldest/src/test/java/com/example/CounterClusterTest.java"));
     }
 
     /** Maven may choose other versions of gRPC and Netty for a user than for these sources. */
