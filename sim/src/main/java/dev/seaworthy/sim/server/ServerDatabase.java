@@ -5,6 +5,7 @@ import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableLimits;
 import dev.seaworthy.engine.durable.DurableObserver;
 import dev.seaworthy.engine.durable.DurablePorts;
+import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -55,6 +56,11 @@ final class ServerDatabase implements DurableObserver {
 
     private DurableCounter open(Path directory) throws Exception {
         return DurableCounter.open(world, version, directory, this::failsCheckpoint);
+    }
+
+    @Override
+    public void onInstalled(Manifest manifest) {
+        world.service().divergences().onReplaced(server.node);
     }
 
     /** Only early in a run, because a leader waits for several election timeouts before it tries again. */

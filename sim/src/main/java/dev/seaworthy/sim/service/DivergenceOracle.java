@@ -13,6 +13,7 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -109,9 +110,9 @@ public final class DivergenceOracle {
         onRestored();
         if (current.containsKey(node)) {
             current.get(node).mayReplay = false;
-        }
-        if (!model.replicas.hasDatabase(node)) {
-            onReplaced(node);
+            if (!current.get(node).differsInDatabase) {
+                onReplaced(node);
+            }
         }
     }
 
@@ -194,6 +195,10 @@ public final class DivergenceOracle {
         Source source = current.get(node);
         if (source != null && entry.kind() == EntryKind.COMMAND && replaysDifferently(source, entry)) {
             source.isOfReplay = true;
+            // A server's snapshot has its store, and only the checkpoint has its database.
+            source.differsInDatabase = model.replicas.hasDatabase(node)
+                    && (world.scenario().server() == null
+                            || CompositeStateMachine.APPLICATION.matches(entry.payload()));
             source.kind = Divergence.Kind.STATE;
         }
         if (source != null && source.kind != null && entry.kind() == EntryKind.COMMAND) {
@@ -300,6 +305,7 @@ public final class DivergenceOracle {
         private boolean isOfReplay;
 
         private boolean isCorrected;
+        private boolean differsInDatabase;
 
         Source(int node, DigestSource real, DivergencePolicy policy) {
             this.node = node;
