@@ -9,6 +9,7 @@ import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,10 +51,16 @@ public final class TypedBench implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of each run; default: 3, or 2 with --against.")
     private Integer seconds;
 
+    @Option(names = "--index", description = "Compare a declared index with a second table instead.")
+    private boolean comparesIndexes;
+
     @ArgGroup(exclusive = false)
     private ReleaseComparison comparison;
 
     private interface Deposits extends Function<String, CompletableFuture<?>> {}
+
+    private record Subject(
+            String name, BiConsumer<Long, RaftServerBuilder> members, Function<RaftServer, Deposits> client) {}
 
     @Override
     public Integer call() throws Exception {
@@ -61,41 +68,59 @@ public final class TypedBench implements Callable<Integer> {
             comparison.run(directory, warmUpSeconds, requireNonNullElse(runs, 5), requireNonNullElse(seconds, 2));
             return 0;
         }
-        compare(
-                "in memory",
-                (id, it) -> it.stateMachine(Accounts.Rules.SERVICE.inMemory()),
-                (id, it) -> it.stateMachine(new ByteAccounts.InMemory()));
-        compare(
-                "on disk",
-                (id, it) -> it.durableStateMachine(Accounts.Rules.SERVICE.onDisk()),
-                (id, it) -> it.durableStateMachine(ByteAccounts.OnDisk::new));
+        for (boolean onDisk : List.of(false, true)) {
+            String store = onDisk ? "on disk" : "in memory";
+            if (comparesIndexes) {
+                compare(
+                        store,
+                        typed("index", IndexedAccounts.Declared.SERVICE, onDisk),
+                        typed("second table", IndexedAccounts.SecondTable.SERVICE, onDisk));
+            } else {
+                compare(store, typed("typed", Accounts.Rules.SERVICE, onDisk), bytes(onDisk));
+            }
+        }
         return 0;
     }
 
-    private void compare(
-            String store, BiConsumer<Long, RaftServerBuilder> typed, BiConsumer<Long, RaftServerBuilder> bytes)
-            throws Exception {
+    private static Subject typed(String name, Service<Accounts> service, boolean onDisk) {
+        return new Subject(
+                name,
+                onDisk
+                        ? (id, it) -> it.durableStateMachine(service.onDisk())
+                        : (id, it) -> it.stateMachine(service.inMemory()),
+                leader -> {
+                    ServiceClient<Accounts> client = ServiceClient.of(Accounts.class, leader);
+                    return account -> client.callAsync(it -> it.deposit(account, 100));
+                });
+    }
+
+    private static Subject bytes(boolean onDisk) {
+        return new Subject(
+                "bytes",
+                onDisk
+                        ? (id, it) -> it.durableStateMachine(ByteAccounts.OnDisk::new)
+                        : (id, it) -> it.stateMachine(new ByteAccounts.InMemory()),
+                leader -> account -> leader.execute(ByteAccounts.command(account, 100)));
+    }
+
+    private void compare(String store, Subject first, Subject second) throws Exception {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "typed-bench");
-        try (EmbeddedCluster one = EmbeddedCluster.start(root.resolve("typed"), 3, typed);
-                EmbeddedCluster other = EmbeddedCluster.start(root.resolve("bytes"), 3, bytes)) {
+        try (EmbeddedCluster one = EmbeddedCluster.start(root.resolve("first"), 3, first.members());
+                EmbeddedCluster other = EmbeddedCluster.start(root.resolve("second"), 3, second.members())) {
             List<Supplier<Deposits>> services = List.of(
-                    () -> {
-                        ServiceClient<Accounts> client = ServiceClient.of(Accounts.class, leaderOf(one));
-                        return name -> client.callAsync(it -> it.deposit(name, 100));
-                    },
-                    () -> {
-                        RaftServer leader = leaderOf(other);
-                        return name -> leader.execute(ByteAccounts.command(name, 100));
-                    });
+                    () -> first.client().apply(leaderOf(one)),
+                    () -> second.client().apply(leaderOf(other)));
             Turns.take(warmUpSeconds, services, it -> rateOf(it.get(), 1));
             MachineCpuTime before = MachineCpuTime.now();
             List<List<Double>> rates = Turns.take(
                     requireNonNullElse(runs, 9), services, it -> rateOf(it.get(), requireNonNullElse(seconds, 3)));
             System.out.printf(
                     Locale.ROOT,
-                    "%s: typed %,.0f, bytes %,.0f commands/s; ratio %s; CPU steal %.0f %%%n",
+                    "%s: %s %,.0f, %s %,.0f commands/s; ratio %s; CPU steal %.0f %%%n",
                     store,
+                    first.name(),
                     Spread.of(rates.get(0), it -> it).median(),
+                    second.name(),
                     Spread.of(rates.get(1), it -> it).median(),
                     Spread.ofRatios(rates.get(0), rates.get(1), it -> it),
                     100 * MachineCpuTime.now().since(before).stolenShare());
