@@ -98,7 +98,8 @@ public final class ServerCore implements ReplicaService {
         this.digests = digests;
         store = new ServedStore(machine, timers, ports.observer());
         scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
-        extensions.add(new LeadershipTracker(ports.observer(), store::application));
+        extensions.add(
+                new LeadershipTracker(ports.observer(), () -> store.hasApplication() ? store.application() : null));
         extensions.add(new ClusterTracker(ports.observer()));
         extensions.add(new PreferredLeaderSearch());
         extensions.add(new SpaceFreeingCommands());
