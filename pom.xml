@@ -80,6 +80,7 @@
         <bytebuddy.version>1.18.17</bytebuddy.version>
         <spotbugs.version>4.10.5</spotbugs.version>
         <rocksdb.version>11.8.1</rocksdb.version>
+        <kotlin.version>2.2.21</kotlin.version>
         <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>

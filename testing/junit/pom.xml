@@ -61,6 +61,13 @@
             <artifactId>junit-jupiter-params</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- KotlinTest runs it, so that only the slow tests pay for compiling Kotlin. -->
+        <dependency>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-compiler-embeddable</artifactId>
+            <version>${kotlin.version}</version>
+            <scope>test</scope>
+        </dependency>
         <!-- For the manual's recipe. -->
         <dependency>
             <groupId>org.rocksdb</groupId>

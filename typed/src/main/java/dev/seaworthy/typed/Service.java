@@ -25,7 +25,8 @@ import java.util.function.Function;
  * results, rows and events may be {@code boolean}, {@code int}, {@code long}, {@code double} and their wrappers,
  * {@code String}, {@code byte[]}, {@code BigInteger}, {@code BigDecimal}, {@code UUID}, {@code Instant},
  * {@code Duration}, {@code LocalDate}, {@code LocalTime}, {@code LocalDateTime}, enums, records, sealed interfaces of
- * records, {@code Optional}, {@code List}, {@code Set} and {@code Map}. None may be null.
+ * records, {@code Optional}, {@code List}, {@code Set} and {@code Map}. None may be null. Kotlin's data classes and
+ * objects count as records.
  *
  * <p>A {@link RejectedException}, or an exception that the method declares, undoes the call and reaches the caller. Any
  * other failure also undoes only its call: the caller gets a {@link CallFailedException}, and a timer is

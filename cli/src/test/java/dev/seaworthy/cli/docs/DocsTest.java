@@ -206,7 +206,7 @@ class DocsTest {
                     run(line, rehearsal);
                 }
             }
-            case "java" -> Excerpt.check(ROOT, block);
+            case "java", "kotlin" -> Excerpt.check(ROOT, block);
             case "xml" -> PomPart.check(ROOT, block);
             case "text" -> {
                 if (block.heldBy().isEmpty()
@@ -217,7 +217,7 @@ class DocsTest {
             }
             default ->
                 throw block.wrong("a block of the kind \"" + block.kind() + "\", which nobody checks; there are"
-                        + " ```sh (commands), ```console (commands behind \"$ \", with their output), ```java (an"
+                        + " ```sh (commands), ```console (commands behind \"$ \", with their output), ```java or ```kotlin (an"
                         + " excerpt of a test), ```xml (a part of a pom), ```text (a drawing, or what the test behind"
                         + " it holds)");
         }

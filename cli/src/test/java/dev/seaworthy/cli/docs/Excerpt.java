@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 /**
  * Java on a page is an excerpt of a source among the tests or of an example, which the build compiles and runs: its
  * first line names the file ({@code // CounterNode.java}), the others stand there one after the other. Indentation and
- * empty lines are left out of the comparison.
+ * empty lines are left out of the comparison. The same holds for Kotlin, all of which {@code KotlinTest} compiles.
  */
 final class Excerpt {
-    private static final Pattern NAME = Pattern.compile("// (\\w+\\.java)");
+    private static final Pattern NAME = Pattern.compile("// (\\w+\\.(java|kt))");
 
     private Excerpt() {}
 
@@ -38,7 +38,7 @@ final class Excerpt {
         for (Path source : sources) {
             List<String> there = bare(Files.readAllLines(source));
             if (!shown.isEmpty() && Collections.indexOfSubList(there, shown) >= 0) {
-                if (examples.isEmpty() && !isRun(source)) {
+                if (examples.isEmpty() && name.group(2).equals("java") && !isRun(source)) {
                     throw block.wrong("no test beside " + root.relativize(source) + " uses it: it is never run");
                 }
                 return;

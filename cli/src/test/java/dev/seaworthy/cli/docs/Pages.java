@@ -55,7 +55,7 @@ final class Pages {
     static List<Path> testSources(Path root, String file) throws IOException {
         List<Path> found = new ArrayList<>();
         for (String module : modules(root)) {
-            Path folder = root.resolve(module).resolve("src/test/java");
+            Path folder = root.resolve(module).resolve(file.endsWith(".kt") ? "src/test/kotlin" : "src/test/java");
             if (Files.isDirectory(folder)) {
                 try (Stream<Path> files = Files.walk(folder)) {
                     files.filter(path -> path.getFileName().toString().equals(file))

@@ -2,12 +2,13 @@ package dev.seaworthy.typed.codec;
 
 import dev.seaworthy.typed.LongSince;
 import dev.seaworthy.typed.Retired;
+import dev.seaworthy.typed.Since;
 import dev.seaworthy.typed.StoredAs;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -62,6 +63,9 @@ public final class Codecs {
             return derive((Class<?>) generic.getRawType(), arguments, where);
         } else if (variables.containsKey(type)) {
             return variables.get(type);
+        } else if (type instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {
+            // Kotlin compiles List<Sealed> to List<? extends Sealed>.
+            return derive(wildcard.getUpperBounds()[0], variables, where);
         }
         throw unsupported(where, type, "name concrete type arguments, if need be as the component of a record");
     }
@@ -75,13 +79,17 @@ public final class Codecs {
             return new OptionalCodec(arguments.get(0));
         } else if (type.isEnum()) {
             return ofEnum(type);
-        } else if (type.isRecord()) {
+        } else if (RecordType.isRecord(type)) {
             return ofRecord(type, arguments, where);
-        } else if (type.isSealed() && type.isInterface() && arguments.isEmpty()) {
+        } else if (isSealed(type) && arguments.isEmpty()) {
             SealedCodec codec = new SealedCodec();
             known.put(List.of(type, arguments), codec);
             addVariants(codec, type, 1, where);
             return codec;
+        } else if (Kotlin.isValueClass(type)) {
+            throw unsupported(where, type, "it is a value class; " + Kotlin.VALUE_CLASS_REMEDY);
+        } else if (Kotlin.hasCompiled(type)) {
+            throw unsupported(where, type, Kotlin.TYPE_REMEDY);
         }
         Class<?> boxed = MethodType.methodType(type).wrap().returnType();
         return ScalarCodec.ALL.stream()
@@ -109,29 +117,27 @@ public final class Codecs {
     private Codec ofRecord(Class<?> type, List<Codec> arguments, String where) {
         Map<Type, Codec> variables = new HashMap<>();
         arguments.forEach(it -> variables.put(type.getTypeParameters()[variables.size()], it));
-        Class<?>[] parameters = Stream.of(type.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
-        RecordCodec codec =
-                new RecordCodec(Reflection.accessible(Reflection.call(() -> type.getDeclaredConstructor(parameters))));
+        RecordType shape = RecordType.of(type, where);
+        RecordCodec codec = new RecordCodec(shape);
         known.put(List.of(type, arguments), codec);
         List<RecordCodec.Component> components = new ArrayList<>();
-        for (RecordComponent component : type.getRecordComponents()) {
-            String field = type.getSimpleName() + "." + component.getName() + " in " + where;
-            Codec ofComponent = widened(derive(component.getGenericType(), variables, field), component, field);
-            int since = Reflection.since(component);
+        for (RecordType.Component component : shape.components()) {
+            String field = type.getSimpleName() + "." + component.name() + " in " + where;
+            Codec ofComponent =
+                    widened(derive(component.type(), variables, field), component.placeOf(LongSince.class), field);
+            int since = Reflection.since(component.placeOf(Since.class));
             if (since > 1 && ofComponent.empty() == null) {
                 throw new IllegalArgumentException(
                         field + " is absent in older data, and its type has no empty value: make it Optional");
             }
-            StoredAs stored = component.getAnnotation(StoredAs.class);
-            String name = stored == null ? component.getName() : stored.value();
+            StoredAs stored = component.placeOf(StoredAs.class).getAnnotation(StoredAs.class);
+            String name = stored == null ? component.name() : stored.value();
             if (!isIdentifier(name)
                     || components.stream().anyMatch(it -> it.name().equals(name))) {
                 throw new IllegalArgumentException(field + " cannot be stored as '" + name + "': correct @StoredAs");
             }
-            components.add(new RecordCodec.Component(
-                    name, components.size(), Reflection.accessible(component.getAccessor()), ofComponent, since));
+            components.add(
+                    new RecordCodec.Component(name, components.size(), component.accessor(), ofComponent, since));
         }
         for (Retired retired : type.getAnnotationsByType(Retired.class)) {
             String record = type.getSimpleName() + " in " + where;
@@ -152,13 +158,19 @@ public final class Codecs {
         return !name.isEmpty() && name.chars().noneMatch(it -> it == '.' || Character.isISOControl(it));
     }
 
+    /** Whether all its instances belong to the classes that it permits. */
+    private static boolean isSealed(Class<?> type) {
+        return type.isSealed() && (type.isInterface() || (Kotlin.hasCompiled(type) && !type.isEnum()));
+    }
+
     private void addVariants(SealedCodec codec, Class<?> type, int since, String where) {
-        if (type.isSealed() && type.isInterface()) {
+        if (isSealed(type)) {
             Stream.of(type.getPermittedSubclasses())
                     .forEach(it -> addVariants(codec, it, Math.max(since, Reflection.since(it)), where));
             return;
-        } else if (!type.isRecord()) {
-            throw unsupported(where, type, "a sealed interface may permit only records");
+        } else if (!RecordType.isRecord(type)) {
+            throw unsupported(
+                    where, type, "a sealed interface may permit only records, or in Kotlin data classes and objects");
         }
         SealedCodec.Variant variant = new SealedCodec.Variant(derive(type, Map.of(), where), since);
         if (!codec.variants

@@ -2,7 +2,6 @@ package dev.seaworthy.typed.codec;
 
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,11 +25,11 @@ final class RecordCodec implements Codec {
         }
     }
 
-    private final Constructor<?> constructor;
+    private final RecordType shape;
     private final Map<String, Component> components = new LinkedHashMap<>();
 
-    RecordCodec(Constructor<?> constructor) {
-        this.constructor = constructor;
+    RecordCodec(RecordType shape) {
+        this.shape = shape;
     }
 
     /** Called once. It is a second step because a record may contain its own type. */
@@ -45,7 +44,7 @@ final class RecordCodec implements Codec {
     }
 
     Class<?> type() {
-        return constructor.getDeclaringClass();
+        return shape.type();
     }
 
     @Override
@@ -85,13 +84,13 @@ final class RecordCodec implements Codec {
                 values[component.position()] = component.codec().empty();
             }
         }
-        int count = constructor.getParameterCount();
+        int count = shape.components().size();
         return create(values.length == count ? values : Arrays.copyOf(values, count));
     }
 
     Object create(Object[] values) {
         try {
-            return Reflection.call(() -> constructor.newInstance(values));
+            return shape.create(values);
         } catch (RuntimeException e) {
             InvalidValueException invalid = new InvalidValueException("is refused by the constructor of its record");
             invalid.initCause(e);

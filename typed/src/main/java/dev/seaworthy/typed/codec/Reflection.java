@@ -4,8 +4,6 @@ import dev.seaworthy.typed.Since;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /** Access to a user's classes. Stateless. */
 public final class Reflection {
@@ -41,12 +39,5 @@ public final class Reflection {
         return element.isAnnotationPresent(Since.class)
                 ? element.getAnnotation(Since.class).value()
                 : 1;
-    }
-
-    /** The names and values of a record, none of which may be null. */
-    public static Stream<Map.Entry<String, Object>> componentsOf(Object record) {
-        return Stream.of(record.getClass().getRecordComponents())
-                .map(it -> Map.entry(
-                        it.getName(), call(() -> accessible(it.getAccessor()).invoke(record))));
     }
 }

@@ -35,7 +35,11 @@ public final class InvocationRecorder {
         boolean truth = USES.get(call.getClass()).getAndIncrement() % 2 == 0;
         Invocation invocation = recordAction(type, service -> returned[0] = call.on(service), truth);
         if (!Objects.equals(returned[0], placeholderOf(invocation, truth))) {
-            throw new IllegalArgumentException(RULE + ": use thenApply on the future");
+            // In Kotlin, a call without a result is an expression, too.
+            throw new IllegalArgumentException(
+                    invocation.method().result() == null
+                            ? invocation.method().name() + " has no result: use runAsync"
+                            : RULE + ": use thenApply on the future");
         }
         return invocation;
     }

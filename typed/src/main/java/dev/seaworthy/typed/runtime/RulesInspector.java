@@ -8,6 +8,7 @@ import dev.seaworthy.typed.Retired;
 import dev.seaworthy.typed.Since;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.Version;
+import dev.seaworthy.typed.codec.Kotlin;
 import dev.seaworthy.typed.codec.Reflection;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -41,6 +42,7 @@ final class RulesInspector {
     static Stream<Declaration> declarationsOf(Object rules, Contract contract) {
         checkAnnotations(rules.getClass(), contract);
         return hierarchyOf(rules.getClass())
+                .flatMap(it -> Stream.concat(Stream.of(it), Kotlin.companionOf(it)))
                 .flatMap(it -> Stream.of(it.getDeclaredFields()))
                 .filter(it -> !it.isSynthetic())
                 .flatMap(it -> inspect(it, rules).stream());

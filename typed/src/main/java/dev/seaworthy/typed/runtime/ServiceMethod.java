@@ -5,6 +5,7 @@ import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.codec.Codec;
 import dev.seaworthy.typed.codec.Codecs;
+import dev.seaworthy.typed.codec.Kotlin;
 import dev.seaworthy.typed.codec.Reflection;
 import dev.seaworthy.typed.codec.Schema;
 import java.lang.reflect.Method;
@@ -45,6 +46,7 @@ public record ServiceMethod(
     }
 
     static ServiceMethod of(Method method) {
+        Kotlin.checkFunction(method);
         String where = method.getDeclaringClass().getSimpleName() + "." + method.getName();
         List<Argument> arguments = new ArrayList<>();
         for (Parameter parameter : method.getParameters()) {

@@ -1,6 +1,6 @@
 package dev.seaworthy.junit.typed;
 
-import dev.seaworthy.typed.codec.Reflection;
+import dev.seaworthy.typed.codec.RecordType;
 import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.Reply;
 import java.util.HexFormat;
@@ -61,10 +61,11 @@ final class CallFormatter {
                             .map(it -> value(it.getKey()) + "=" + value(it.getValue()))
                             .sorted(),
                     "}");
-        } else if (value instanceof Record) {
+        } else if (RecordType.isRecord(value.getClass())) {
             return join(
                     value.getClass().getSimpleName() + "[",
-                    Reflection.componentsOf(value).map(it -> it.getKey() + "=" + value(it.getValue())),
+                    RecordType.of(value.getClass()).components().stream()
+                            .map(it -> it.name() + "=" + value(it.of(value))),
                     "]");
         }
         return value.toString();

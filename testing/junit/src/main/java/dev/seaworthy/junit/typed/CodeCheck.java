@@ -5,13 +5,13 @@ import dev.seaworthy.typed.Declaration;
 import dev.seaworthy.typed.Index;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
+import dev.seaworthy.typed.codec.RecordType;
 import dev.seaworthy.typed.codec.Reflection;
 import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.ServiceMethod;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -113,10 +113,11 @@ final class CodeCheck {
         code.include(types);
         instantiated.addAll(types);
         for (Class<?> type : types) {
+            RecordType record = RecordType.isRecord(type) ? RecordType.of(type) : null;
             for (CompiledMethod method : code.methodsOf(type).toList()) {
-                if (type.isRecord() && isAccessor(method, type)) {
+                if (record != null && isAccessor(method, record)) {
                     visit(method, route.certainIf(!method.logs()));
-                } else if (type.isRecord() && isCanonicalConstructor(method, type)) {
+                } else if (record != null && isCanonicalConstructor(method, record)) {
                     // A default for a missing component is not computed again when the record is decoded.
                     visit(method, route.certainIf(isDecoded && !method.testsForNull() && !method.logs()));
                 } else if (IMPLICIT_METHODS.contains(method.name()) || code.isCallback(method)) {
@@ -129,15 +130,15 @@ final class CodeCheck {
         }
     }
 
-    private static boolean isAccessor(CompiledMethod method, Class<?> record) {
+    private static boolean isAccessor(CompiledMethod method, RecordType record) {
         return method.descriptor().startsWith("()")
-                && Stream.of(record.getRecordComponents())
-                        .anyMatch(it -> it.getName().equals(method.name()));
+                && record.components().stream()
+                        .anyMatch(it -> it.accessor().getName().equals(method.name()));
     }
 
-    private static boolean isCanonicalConstructor(CompiledMethod method, Class<?> record) {
-        Class<?>[] components = Stream.of(record.getRecordComponents())
-                .map(RecordComponent::getType)
+    private static boolean isCanonicalConstructor(CompiledMethod method, RecordType record) {
+        Class<?>[] components = record.components().stream()
+                .map(it -> it.accessor().getReturnType())
                 .toArray(Class<?>[]::new);
         return method.name().equals("<init>")
                 && method.descriptor()

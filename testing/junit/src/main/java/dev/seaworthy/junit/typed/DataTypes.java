@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +28,8 @@ final class DataTypes {
         if (type instanceof ParameterizedType generic) {
             add(generic.getRawType(), found);
             Stream.of(generic.getActualTypeArguments()).forEach(it -> add(it, found));
+        } else if (type instanceof WildcardType wildcard) {
+            add(wildcard.getUpperBounds()[0], found);
         } else if (type instanceof Class<?> plain && isOfUser(plain) && found.add(plain)) {
             if (plain.isSealed()) {
                 Stream.of(plain.getPermittedSubclasses()).forEach(it -> add(it, found));

@@ -1,7 +1,6 @@
 package dev.seaworthy.junit.typed;
 
-import dev.seaworthy.typed.codec.Reflection;
-import java.lang.reflect.RecordComponent;
+import dev.seaworthy.typed.codec.RecordType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -49,7 +48,7 @@ record Extremes(String place, List<?> values, Function<Object, Object> insert) {
     }
 
     private static Stream<Extremes> of(Object value) {
-        if (value instanceof Record) {
+        if (RecordType.isRecord(value.getClass())) {
             return ofRecord(value);
         } else if (value instanceof Optional<?> optional) {
             return Stream.concat(
@@ -133,18 +132,14 @@ record Extremes(String place, List<?> values, Function<Object, Object> insert) {
     }
 
     private static Stream<Extremes> ofRecord(Object record) {
-        RecordComponent[] components = record.getClass().getRecordComponents();
-        Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        List<Object> parts =
-                Reflection.componentsOf(record).map(Map.Entry::getValue).toList();
-        Function<List<Object>, Object> create = all ->
-                Reflection.call(() -> Reflection.accessible(record.getClass().getDeclaredConstructor(types))
-                        .newInstance(all.toArray()));
+        RecordType type = RecordType.of(record.getClass());
+        List<Object> parts = type.components().stream().map(it -> it.of(record)).toList();
         return IntStream.range(0, parts.size())
                 .boxed()
                 .flatMap(i -> of(parts.get(i))
                         .map(it -> it.within(
-                                "." + components[i].getName(), part -> create.apply(replace(parts, i, part)))));
+                                "." + type.components().get(i).name(),
+                                part -> type.create(replace(parts, i, part).toArray()))));
     }
 
     private static Stream<Extremes> ofFirst(List<?> elements, Function<List<Object>, Object> create) {
