@@ -19,6 +19,9 @@ record ClientRequests(
     /** How much pending requests may occupy. */
     static final int PENDING_BYTES_MAX = 64 << 20;
 
+    /** No server can be set to accept a larger command or query. */
+    private static final int REQUEST_BYTES_CEILING = 32 << 20;
+
     static final RequestOutcome.Failure OVERLOADED =
             new RequestOutcome.Unavailable("too many requests are pending in this client: wait for answers");
 
@@ -63,8 +66,9 @@ record ClientRequests(
 
     private CompletableFuture<byte[]> submitToStateMachine(int bytes, Duration timeout, ClientLoop.Submission request) {
         ConnectOptions.requirePositive(timeout);
-        if (bytes > StateMachineClient.REQUEST_BYTES_MAX) {
-            String reason = "a request has at most " + StateMachineClient.REQUEST_BYTES_MAX + " bytes, not " + bytes;
+        if (bytes > REQUEST_BYTES_CEILING) {
+            String reason = "a request has at most " + REQUEST_BYTES_CEILING
+                    + " bytes with the highest maxRequestBytes, not " + bytes;
             return CompletableFuture.failedFuture(toException.apply(new RequestOutcome.Refused(reason)));
         }
         return submit(bytes, timeout, request, done -> ((RequestOutcome.Done) done).result());

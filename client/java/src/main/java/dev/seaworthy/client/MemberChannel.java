@@ -1,9 +1,11 @@
 package dev.seaworthy.client;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.client.MemberProtocol.Response;
 import dev.seaworthy.client.MemberProtocol.SessionRpc;
 import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
+import dev.seaworthy.retry.MemberReply;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
@@ -121,12 +123,26 @@ public final class MemberChannel {
             if (failure == null) {
                 return rpc.decode().apply(this, response);
             }
-            boolean notExecuted = failure instanceof StatusRuntimeException status && certainty.isNotExecuted(status);
+            Status status = Status.fromThrowable(failure);
+            if (isRequestTooLarge(status, rpc.request())) {
+                return new Response(
+                        new MemberReply.Refused(address + ": the request is larger than this server's maxRequestBytes"),
+                        0);
+            }
+            boolean notExecuted = failure instanceof StatusRuntimeException known && certainty.isNotExecuted(known);
             GroupTrailers.identify(this, failure);
             return new Response(
-                    protocol.replyToFailed(send.call(), address, Status.fromThrowable(failure), notExecuted),
+                    protocol.replyToFailed(send.call(), address, status, notExecuted),
                     GroupTrailers.nodeId(failure, GroupTrailers.LEADER));
         });
+    }
+
+    /** Whether the port has refused to read it. gRPC has the same words for a response, so the size must match. */
+    private static boolean isRequestTooLarge(Status status, Object request) {
+        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && request instanceof Message message
+                && String.valueOf(status.getDescription())
+                        .matches(".*exceeds maximum size \\d+: " + message.getSerializedSize());
     }
 
     /** Makes a call whose outcome does not matter, with a short timeout. The future never fails. */

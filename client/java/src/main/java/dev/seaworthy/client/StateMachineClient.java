@@ -15,7 +15,10 @@ import java.util.function.Consumer;
  * <p>Thread-safe. One client is enough for a process. {@link SeaworthyClient} can do the same, and use the store.
  */
 public final class StateMachineClient implements StateMachineHandle, AutoCloseable {
-    /** The size of the largest command or query: 1.5 MiB. */
+    /**
+     * The size of the largest command or query that every server accepts: 1.5 MiB. The option {@code maxRequestBytes}
+     * of the servers raises it; clients need no setting.
+     */
     public static final int REQUEST_BYTES_MAX = 3 << 19;
 
     private final Duration defaultTimeout;
@@ -38,7 +41,7 @@ public final class StateMachineClient implements StateMachineHandle, AutoCloseab
     /**
      * Executes a command: exactly once if the future succeeds, and at most once if it fails.
      *
-     * @param command at most {@link #REQUEST_BYTES_MAX} bytes; a larger one is refused
+     * @param command within the server's {@linkplain #REQUEST_BYTES_MAX limit}; a larger one is refused
      * @return the state machine's answer; fails with a {@link StateMachineException}
      */
     @Override
@@ -103,7 +106,7 @@ public final class StateMachineClient implements StateMachineHandle, AutoCloseab
     /**
      * Reads linearizably: the answer reflects every command that was answered before, to any client.
      *
-     * @param query at most {@link #REQUEST_BYTES_MAX} bytes; a larger one is refused
+     * @param query within the server's {@linkplain #REQUEST_BYTES_MAX limit}; a larger one is refused
      * @return the state machine's answer; fails with a {@link StateMachineException}
      */
     @Override
@@ -124,7 +127,7 @@ public final class StateMachineClient implements StateMachineHandle, AutoCloseab
      * Reads from the first member of the list that answers, which needs no leader. Its state may be of any age, even
      * older than what this client has written or read.
      *
-     * @param query at most {@link #REQUEST_BYTES_MAX} bytes; a larger one is refused
+     * @param query within the server's {@linkplain #REQUEST_BYTES_MAX limit}; a larger one is refused
      * @return the state machine's answer; fails with a {@link StateMachineException}
      */
     @Override

@@ -15,7 +15,8 @@ import java.util.Objects;
  * @param authTokenTtl how long a token stays valid without being used; from 1 second to 365 days. Should be the same on
  *     all members
  * @param maxRequestBytes the size of the largest request for keys that this member accepts; from 1 to
- *     {@link #REQUEST_BYTES_CEILING}. Above the default, a member starts only with a heap of 32 times this size
+ *     {@link #REQUEST_BYTES_CEILING}. Above the default, a member starts only with a heap of 32 times this size, and
+ *     the limit also applies to the commands and queries of its state machine
  * @param maxTxnOps the maximum number of comparisons, and of operations in either branch, of a transaction that this
  *     member accepts; from 1 to {@link #TXN_OPS_CEILING}. A nested transaction may have as many as the enclosing ones
  *     leave. Above the default, a member starts only with 8 KiB of heap for each

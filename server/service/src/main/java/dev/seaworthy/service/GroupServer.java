@@ -34,6 +34,7 @@ import dev.seaworthy.service.group.HostEventForwarder;
 import dev.seaworthy.service.grpc.MalformedRequestHandler;
 import dev.seaworthy.service.grpc.UnimplementedMethods;
 import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.http.MessageLimits;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.ConnectionLimit;
@@ -168,7 +169,7 @@ public final class GroupServer implements AutoCloseable {
                 .identity(identity.clusterId(), identity.member())
                 .shareSpaceBudget(budget -> space = budget)
                 .applications(thread -> applications(wanted, identity.clusterId(), thread))
-                .options(wanted.options)
+                .options(wanted.effectiveOptions())
                 .divergencePolicy(settings.divergencePolicy)
                 .listen(settings.bound(own))
                 .advertised(own.port() == 0 ? null : own)
@@ -220,14 +221,15 @@ public final class GroupServer implements AutoCloseable {
             throws IOException {
         ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
-        HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
+        HttpGateway http = new HttpGateway(
+                pages, List.of(backups), List.of(), MessageLimits.forRequests(settings.requestBytesMax, 0));
         ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), meters);
         Server server = GrpcEndpoints.listen(address, tls, settings.plaintextAnywhere, threads.clients(), limit, http)
                 .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
                 .intercept(meters.calls(
                         List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
-                .addService(guarded(new GroupsService(calls), wanted))
+                .addService(guarded(new GroupsService(calls, settings.requestBytesMax), wanted))
                 .addService(backups)
                 .build();
         listeners.start(server, address);
@@ -242,7 +244,8 @@ public final class GroupServer implements AutoCloseable {
     private GroupClient connect(GroupServerBuilder wanted, Optional<ClientTls> tls) throws IOException {
         List<MemberChannel> hosts = new ArrayList<>();
         hosts.add(new MemberChannel(
-                "host " + nodeId(), listeners.startInProcess(it -> it.addService(new GroupsService(calls)))));
+                "host " + nodeId(),
+                listeners.startInProcess(it -> it.addService(new GroupsService(calls, settings.requestBytesMax)))));
         wanted.clientAddresses.forEach((id, address) -> {
             if (id != nodeId()) {
                 hosts.add(

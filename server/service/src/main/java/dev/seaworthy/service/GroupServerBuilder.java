@@ -4,6 +4,7 @@ import static dev.seaworthy.service.BuilderChecks.require;
 
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -47,6 +48,17 @@ import java.util.function.LongFunction;
  */
 public final class GroupServerBuilder {
     private static final String ONE_KIND = "call either stateMachines or durableStateMachines, not both";
+
+    /** An entry delays the heartbeats of all groups on its link. The default election timeout allows for this size. */
+    private static final int REQUEST_BYTES_CEILING = 8 << 20;
+
+    private static final long ELECTION_MILLIS_PER_MIB = 60;
+
+    /** What an entry has beside its command: the same margin as between the default limits. */
+    private static final int ENTRY_OVERHEAD_BYTES = 512 << 10;
+
+    /** As {@link HostOptions} requires. */
+    private static final int ENTRIES_IN_MEMORY_MIN = 12;
 
     final ServerSettings settings = new ServerSettings();
     HostPort clientAddress;
@@ -158,6 +170,17 @@ public final class GroupServerBuilder {
     /** How long a request of {@link GroupServer#client} may take, including retries; 10 s by default. */
     public GroupServerBuilder requestTimeout(Duration timeout) {
         settings.requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
+        return this;
+    }
+
+    /**
+     * The size of the largest command or query that this host accepts, in bytes: from the default, 1.5 MiB, to 8 MiB.
+     * Should be the same on all hosts. If raised, {@link #start} requires a heap of 32 times this size, and
+     * {@link #options} with an election timeout of 60 ms per MiB and memory for 12 such commands. The default options
+     * suffice. {@link Limits#entryBytesMax} is raised as needed.
+     */
+    public GroupServerBuilder maxRequestBytes(int bytes) {
+        settings.setRequestBytesMax(bytes, REQUEST_BYTES_CEILING);
         return this;
     }
 
@@ -311,6 +334,35 @@ public final class GroupServerBuilder {
         settings.requireProtected(settings.bound(settings.peerAddress()));
         settings.requireProtected(settings.bound(client));
         metrics.map(OpsOptions::listen).ifPresent(settings::requireProtected);
+        if (settings.hasLargeRequests()) {
+            validateLargeRequests();
+        }
+    }
+
+    private void validateLargeRequests() {
+        settings.withRequestLimit(ApiOptions.DEFAULT)
+                .requireHeap(Runtime.getRuntime().maxMemory());
+        String needs = "maxRequestBytes " + settings.requestBytesMax + " needs ";
+        String remedy = ": lower it, or raise that in the options of all hosts";
+        long millis = (ELECTION_MILLIS_PER_MIB * settings.requestBytesMax) >> 20;
+        require(
+                Duration.ofNanos(options.limits().electionTimeoutMinNanos()).toMillis() >= millis,
+                needs + "an election timeout of " + millis + " ms" + remedy);
+        long mebibytes = ((long) ENTRIES_IN_MEMORY_MIN * entryBytesMax() + (1 << 20) - 1) >> 20;
+        require(
+                options.memoryBytesMax() >= mebibytes << 20,
+                needs + "a memoryBytesMax of " + mebibytes + " MiB" + remedy);
+    }
+
+    private int entryBytesMax() {
+        return Math.max(options.limits().entryBytesMax(), settings.requestBytesMax + ENTRY_OVERHEAD_BYTES);
+    }
+
+    /** The options, with entries that hold the largest command. */
+    HostOptions effectiveOptions() {
+        return settings.hasLargeRequests()
+                ? options.withLimits(options.limits().withEntryBytesMax(entryBytesMax()))
+                : options;
     }
 
     private void createData() throws IOException {

@@ -249,6 +249,18 @@ public final class RaftServerBuilder {
         return this;
     }
 
+    /**
+     * The size of the largest command or query that this member accepts, in bytes: from the default, 1.5 MiB, to
+     * {@link ApiOptions#REQUEST_BYTES_CEILING}. Should be the same on all members. If raised, {@link #start} requires a
+     * heap of 32 times this size, and the {@link #electionTimeout} is at least 64 ms per MiB. The
+     * {@link #keyValueStore} shares a raised limit: the higher of this one and {@link ApiOptions#maxRequestBytes}
+     * applies to both.
+     */
+    public RaftServerBuilder maxRequestBytes(int bytes) {
+        settings.setRequestBytesMax(bytes, ApiOptions.REQUEST_BYTES_CEILING);
+        return this;
+    }
+
     /** How long a request of the {@link RaftServer} may take, including retries; 10 s by default. */
     public RaftServerBuilder requestTimeout(Duration timeout) {
         settings.requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
@@ -316,8 +328,9 @@ public final class RaftServerBuilder {
         try {
             ServerSetup setup = new ServerSetup(
                     machine, Set.copyOf(features), Optional.of(listeners), this::configure, Capabilities.NONE);
-            ServiceTuning tuned =
-                    tuning.withDivergencePolicy(settings.divergencePolicy).withClientLimits(settings.clientLimits);
+            ServiceTuning tuned = tuning.withApi(settings.withRequestLimit(tuning.api()))
+                    .withDivergencePolicy(settings.divergencePolicy)
+                    .withClientLimits(settings.clientLimits);
             RaftServer server = new RaftServer(
                     new KvServer(options(), tuned, setup),
                     listeners,
@@ -355,6 +368,7 @@ public final class RaftServerBuilder {
         require(
                 features.contains(ServerSetup.Feature.CLIENT_PORT) || !features.contains(ServerSetup.Feature.STORE),
                 "keyValueStore needs a port: call clientAddress");
+        settings.withRequestLimit(tuning.api()).requireHeap(Runtime.getRuntime().maxMemory());
         settings.requireOwnPort(clientAddress, "members");
         require(
                 settings.tls.isPresent() || !clientsWithoutCertificate,

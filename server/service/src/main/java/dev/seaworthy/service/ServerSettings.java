@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import static dev.seaworthy.service.BuilderChecks.require;
 
+import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.formation.MemberList;
@@ -31,6 +32,24 @@ final class ServerSettings {
     Duration requestTimeout = Duration.ofSeconds(10);
     DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
     ClientLimits clientLimits = ClientLimits.DEFAULT;
+    int requestBytesMax = StateMachineClient.REQUEST_BYTES_MAX;
+
+    void setRequestBytesMax(int bytes, int ceiling) {
+        require(
+                bytes >= StateMachineClient.REQUEST_BYTES_MAX && bytes <= ceiling,
+                "maxRequestBytes must be from " + StateMachineClient.REQUEST_BYTES_MAX + " to " + ceiling + ", not "
+                        + bytes);
+        requestBytesMax = bytes;
+    }
+
+    boolean hasLargeRequests() {
+        return requestBytesMax > StateMachineClient.REQUEST_BYTES_MAX;
+    }
+
+    /** These options with the raised limit on requests, if there is one. */
+    ApiOptions withRequestLimit(ApiOptions api) {
+        return hasLargeRequests() ? api.withMaxRequestBytes(Math.max(api.maxRequestBytes(), requestBytesMax)) : api;
+    }
 
     /** The address at which the others reach this node. */
     HostPort peerAddress() {

@@ -3,7 +3,6 @@ package dev.seaworthy.service.group;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
@@ -51,10 +50,12 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
 
     private final HostCalls calls;
+    private final int requestBytesMax;
 
-    /** Creates the service of a host. */
-    public GroupsService(HostCalls calls) {
+    /** Creates the service of a host, which takes commands and queries of up to so many bytes. */
+    public GroupsService(HostCalls calls, int requestBytesMax) {
         this.calls = calls;
+        this.requestBytesMax = requestBytesMax;
     }
 
     @Override
@@ -249,11 +250,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
         calls.serve(request, client, call, health -> GroupMessages.status(health, calls, request));
     }
 
-    private static byte[] bounded(ByteString bytes) {
-        if (bytes.size() > StateMachineClient.REQUEST_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "a request has at most " + StateMachineClient.REQUEST_BYTES_MAX + " bytes, not " + bytes.size());
-        }
-        return bytes.toByteArray();
+    private byte[] bounded(ByteString bytes) {
+        return ApplicationMessages.bounded(bytes, requestBytesMax);
     }
 }

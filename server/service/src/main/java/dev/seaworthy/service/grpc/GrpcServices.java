@@ -34,7 +34,7 @@ public record GrpcServices(UnaryCalls calls, Supplier<StoreView> latest, int req
                 new AuthService(calls),
                 new ElectionService(calls, requestBytesMax),
                 new MaintenanceService(calls, data, version, files, latest),
-                new StateMachineService(calls),
+                new StateMachineService(calls, requestBytesMax),
                 new ClusterService(calls));
     }
 }

@@ -29,9 +29,12 @@ import java.util.function.Supplier;
 /** Passes commands and queries on to the application: the state machine beside the store. */
 final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
     private final UnaryCalls calls;
+    private final int requestBytesMax;
 
-    StateMachineService(UnaryCalls calls) {
+    /** @param requestBytesMax that of the store. A lowered one applies only to requests for keys */
+    StateMachineService(UnaryCalls calls, int requestBytesMax) {
         this.calls = calls;
+        this.requestBytesMax = Math.max(requestBytesMax, StateMachineClient.REQUEST_BYTES_MAX);
     }
 
     @Override
@@ -89,10 +92,12 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         });
     }
 
-    private static byte[] bounded(ByteString bytes) {
-        if (bytes.size() > StateMachineClient.REQUEST_BYTES_MAX) {
-            throw ExecutionTracker.notExecuted(EtcdErrors.TOO_LARGE);
+    private byte[] bounded(ByteString bytes) {
+        try {
+            return ApplicationMessages.bounded(bytes, requestBytesMax);
+        } catch (IllegalArgumentException e) {
+            throw ExecutionTracker.notExecuted(EtcdErrors.TOO_LARGE.withDescription(
+                    EtcdErrors.TOO_LARGE.getDescription() + ": " + e.getMessage()));
         }
-        return bytes.toByteArray();
     }
 }

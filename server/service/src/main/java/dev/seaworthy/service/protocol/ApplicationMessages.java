@@ -1,5 +1,6 @@
 package dev.seaworthy.service.protocol;
 
+import com.google.protobuf.ByteString;
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.etcd.ResponseHeader;
@@ -17,6 +18,19 @@ import java.util.concurrent.TimeUnit;
 /** Converts the messages for a user's state machine, for members and hosts. Stateless. */
 public final class ApplicationMessages {
     private ApplicationMessages() {}
+
+    /**
+     * The bytes of a command or query.
+     *
+     * @throws IllegalArgumentException if they exceed the limit
+     */
+    public static byte[] bounded(ByteString bytes, int bytesMax) {
+        if (bytes.size() > bytesMax) {
+            throw new IllegalArgumentException("a request has at most " + bytesMax + " bytes, not " + bytes.size()
+                    + ": send less, or raise maxRequestBytes on all servers");
+        }
+        return bytes.toByteArray();
+    }
 
     /** @throws IllegalArgumentException if a number is out of range */
     public static Submit execute(ExecuteRequest request, byte[] command, int version) {
