@@ -205,7 +205,7 @@
             </dependency>
             <dependency>
                 <groupId>io.prometheus</groupId>
-                <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+                <artifactId>prometheus-metrics-exporter-common</artifactId>
                 <version>${prometheus.version}</version>
             </dependency>
             <dependency>

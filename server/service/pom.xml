@@ -98,9 +98,17 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Only for its dependency prometheus-metrics-exposition-textformats. The BOM that early releases of Spring
+             Boot 3.4 import omits that, so a direct dependency would have another version than the rest of Prometheus. -->
         <dependency>
             <groupId>io.prometheus</groupId>
-            <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+            <artifactId>prometheus-metrics-exporter-common</artifactId>
+            <exclusions>
+                <exclusion>
+                    <groupId>io.prometheus</groupId>
+                    <artifactId>prometheus-metrics-exposition-formats</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.springframework.security</groupId>

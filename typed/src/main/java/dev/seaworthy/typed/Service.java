@@ -60,7 +60,9 @@ public final class Service<S> {
      * @throws IllegalArgumentException if a method, type, field or name is not supported; the message names it
      */
     public static <S> Service<S> of(Class<S> type, Function<Transaction, ? extends S> rules, Declaration... others) {
-        return new Service<>(type, new Definition(Contract.of(type), rules, List.of(others)), PROCESS_BUDGET);
+        // First, so that its errors are not wrapped by the initialization of Definition.
+        Contract contract = Contract.of(type);
+        return new Service<>(type, new Definition(contract, rules, List.of(others)), PROCESS_BUDGET);
     }
 
     /** The interface. */

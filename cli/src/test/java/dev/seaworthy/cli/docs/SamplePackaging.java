@@ -32,7 +32,7 @@ record SamplePackaging(Path project) {
         // The limits are those of seaworthy-service. The typed layer may add only its own jar.
         List<File> jars = jars().filter(jar -> !jar.getName().matches("(slf4j-simple|seaworthy-typed).*"))
                 .toList();
-        assertTrue(jars.size() <= 48, jars::toString);
+        assertTrue(jars.size() <= 49, jars::toString);
         assertTrue(jars.stream().mapToLong(File::length).sum() <= 20_000_000, "more than 20 MB");
         List<String> netty = jars.stream()
                 .map(File::getName)

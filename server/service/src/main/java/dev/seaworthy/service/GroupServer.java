@@ -1,7 +1,6 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.GroupClient;
-import dev.seaworthy.client.GrpcVersions;
 import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
@@ -153,7 +152,7 @@ public final class GroupServer implements AutoCloseable {
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             listenerThread.close();
-            GrpcVersions.diagnose(e);
+            ServerLibraries.diagnose(e);
             throw e;
         }
         clientAddress = listeners.addresses().get(0);

@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.client.GrpcVersions;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
@@ -176,7 +175,7 @@ public final class KvServer implements AutoCloseable {
                     core::records);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
-            GrpcVersions.diagnose(e);
+            ServerLibraries.diagnose(e);
             throw e;
         }
 

@@ -1,6 +1,9 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.client.RequiredLibrary;
 import dev.seaworthy.typed.Version;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.Schema;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -34,7 +37,19 @@ public record Contract(Class<?> type, int version, int minimumVersion, Map<Strin
         return KNOWN.get(type);
     }
 
+    /** Uses Jackson once, so that a version that is too old fails the start instead of every call. */
+    private static void requireJackson() {
+        try {
+            byte[] json = new Encoder(1).encode(out -> out.json().writeNull());
+            Decoder.decode("null", json, 1, in -> null);
+        } catch (LinkageError e) {
+            RequiredLibrary.diagnose(e, RequiredLibrary.jackson("2.15.0"));
+            throw e;
+        }
+    }
+
     private static Contract inspect(Class<?> type) {
+        requireJackson();
         if (!type.isInterface() || type.isSealed()) {
             throw new IllegalArgumentException(type.getName() + " must be an interface that is not sealed");
         }

@@ -20,10 +20,14 @@ public final class HttpConventions {
      * 2.2); the lines of chunks may not.
      */
     public static HttpDecoderConfig decoderConfig(int lineBytesMax, int headersBytesMax) {
-        return new HttpDecoderConfig()
-                .setMaxInitialLineLength(lineBytesMax)
-                .setMaxHeaderSize(headersBytesMax)
-                .setStrictLineParsing(false);
+        HttpDecoderConfig config =
+                new HttpDecoderConfig().setMaxInitialLineLength(lineBytesMax).setMaxHeaderSize(headersBytesMax);
+        try {
+            return config.setStrictLineParsing(false);
+        } catch (NoSuchMethodError olderNetty) {
+            // The versions that early releases of Spring Boot 3.4 pin are never strict, not even about chunks.
+            return config;
+        }
     }
 
     /** The path and query of a request's target, which may be in absolute form (RFC 9112 3.2.2). */
