@@ -48,6 +48,9 @@ class LargeCommandsTest {
     private static final int DEFAULT = StateMachineClient.REQUEST_BYTES_MAX;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    private static final HostOptions PATIENT = HostOptions.DEFAULT.withLimits(
+            HostOptions.DEFAULT.limits().withTimeoutsNanos(100_000_000, 1_000_000_000, 2_000_000_000));
+
     @TempDir
     Path home;
 
@@ -166,6 +169,7 @@ class LargeCommandsTest {
                         home,
                         3,
                         (id, host) -> host.stateMachines(group -> group == 1 ? Rules.SERVICE.inMemory() : new Lengths())
+                                .options(PATIENT)
                                 .maxRequestBytes(limit[0])
                                 .requestTimeout(TIMEOUT));
                 var client = new GroupClient(cluster.connectOptions().withTimeout(TIMEOUT))) {
@@ -196,10 +200,8 @@ class LargeCommandsTest {
         assertInvalid("to 33554432", () -> RaftServer.builder().maxRequestBytes(32 * MIB + 1));
         assertInvalid("from 1572864", () -> RaftServer.builder().maxRequestBytes(DEFAULT - 1));
         assertInvalid("to 8388608", () -> GroupServer.builder().maxRequestBytes(8 * MIB + 1));
-        HostOptions hasty = HostOptions.DEFAULT.withLimits(
-                HostOptions.DEFAULT.limits().withTimeoutsNanos(50_000_000, 200_000_000, 400_000_000));
-        assertInvalid("an election timeout of 480 ms", () -> startHost(hasty));
-        assertInvalid("memoryBytesMax of 102 MiB", () -> startHost(HostOptions.DEFAULT.withMemoryBytesMax(64 * MIB)));
+        assertInvalid("an election timeout of 1000 ms", () -> startHost(HostOptions.DEFAULT));
+        assertInvalid("memoryBytesMax of 102 MiB", () -> startHost(PATIENT.withMemoryBytesMax(64 * MIB)));
     }
 
     private void startHost(HostOptions options) throws IOException {

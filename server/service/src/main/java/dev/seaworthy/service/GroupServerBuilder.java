@@ -49,10 +49,11 @@ import java.util.function.LongFunction;
 public final class GroupServerBuilder {
     private static final String ONE_KIND = "call either stateMachines or durableStateMachines, not both";
 
-    /** An entry delays the heartbeats of all groups on its link. The default election timeout allows for this size. */
+    /** An entry delays the heartbeats of all groups on its link. */
     private static final int REQUEST_BYTES_CEILING = 8 << 20;
 
-    private static final long ELECTION_MILLIS_PER_MIB = 60;
+    /** Twice that of a member, because the entries of several groups can precede a heartbeat. */
+    private static final long ELECTION_MILLIS_PER_MIB = 125;
 
     /** What an entry has beside its command: the same margin as between the default limits. */
     private static final int ENTRY_OVERHEAD_BYTES = 512 << 10;
@@ -176,8 +177,8 @@ public final class GroupServerBuilder {
     /**
      * The size of the largest command or query that this host accepts, in bytes: from the default, 1.5 MiB, to 8 MiB.
      * Should be the same on all hosts. If raised, {@link #start} requires a heap of 32 times this size, and
-     * {@link #options} with an election timeout of 60 ms per MiB and memory for 12 such commands. The default options
-     * suffice. {@link Limits#entryBytesMax} is raised as needed.
+     * {@link #options} with an election timeout of 125 ms per MiB and memory for 12 such commands. The default options
+     * suffice for 4 MiB. {@link Limits#entryBytesMax} is raised as needed.
      */
     public GroupServerBuilder maxRequestBytes(int bytes) {
         settings.setRequestBytesMax(bytes, REQUEST_BYTES_CEILING);
