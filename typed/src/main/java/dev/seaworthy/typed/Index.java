@@ -59,8 +59,8 @@ public final class Index<I, K, V> implements Declaration {
     }
 
     /**
-     * The same index, added in this version. The cluster's first command at that version begins to fill it in the
-     * background; see {@link Transaction#isReady}.
+     * The same index, added in this version. When the cluster has that version, it fills the index in the background;
+     * see {@link Transaction#isReady}.
      */
     public Index<I, K, V> since(int version) {
         return new Index<>(this, filter, isUnique, version);

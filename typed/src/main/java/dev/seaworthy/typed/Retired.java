@@ -12,8 +12,9 @@ import java.lang.annotation.Target;
  * annotation for good: the name cannot be used again.
  *
  * <p>On a record, it names a component. On the service's interface, it names a {@code command}, {@code timer},
- * {@code table}, {@code index} or {@code topic}, as in {@code "table coupons"} or {@code "index bookings.bySeat"}. The
- * rows of a table or index are deleted in the background, from the first command at that version on.
+ * {@code table}, {@code index}, {@code topic} or {@code outbox}, as in {@code "table coupons"} or {@code "index
+ * bookings.bySeat"}. The rows of a table, index or outbox are deleted in the background when the cluster has that
+ * version.
  *
  * <p>Members with the new code stop writing the part at once, so retire only what the running code no longer needs.
  */

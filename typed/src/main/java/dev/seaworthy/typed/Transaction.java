@@ -135,8 +135,9 @@ public interface Transaction {
      * The same for a command, which another group executes exactly once, in a transaction of its own. While that group
      * does not exist yet, or is unavailable, the command waits.
      *
-     * @param ifRejected a command or an {@link OnTimer} method. This group calls it once, as a timer, if the other has
-     *     been deleted, or if the command has had no effect there because of a business error or a bug
+     * @param ifRejected a command or an {@link OnTimer} method. This group calls it once, as a timer, if the command
+     *     has had no effect there, because of a business error, a bug or a limit. It also does so if the other group
+     *     was deleted before it had confirmed the command, which it may then have executed
      * @throws IllegalArgumentException if the group's id is not positive, or unless each function makes one such call
      * @throws RejectedException before the outbox's {@code since} version
      */
@@ -146,8 +147,8 @@ public interface Transaction {
 
     /**
      * Who has sent this call: its user if authentication is enabled, otherwise the common name of its certificate. The
-     * servers' own handles are {@code root}; on hosts, that needs certificates that name the hosts. Empty in a timer,
-     * and for a client with neither.
+     * servers' own handles are {@code root}; on hosts, that needs certificates that name the hosts, or one for all.
+     * Empty in a timer, and for a client with neither.
      */
     default Optional<String> caller() {
         return Optional.empty();

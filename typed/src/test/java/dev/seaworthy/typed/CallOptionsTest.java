@@ -1,6 +1,7 @@
 package dev.seaworthy.typed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,21 @@ class CallOptionsTest {
         assertEquals(List.of("schedule $adjustTimers"), adjustAt(start.plusSeconds(10)));
         assertEquals(List.of("schedule due", "schedule $adjustTimers"), adjustAt(start.plusSeconds(4_000)));
         assertEquals(List.of("schedule later"), adjustAt(start.plusSeconds(7_195)));
+    }
+
+    @Test
+    void overdueTimersKeepTheirOrder() throws Exception {
+        box.driver.hasOutcomes = true;
+        Instant start = Instant.ofEpochMilli(box.driver.epochMillis);
+        box.command(tx -> {
+            tx.scheduleAt("open", start.plusSeconds(100), Sandbox.Calls.class, Sandbox.Calls::ring);
+            tx.scheduleAt("close", start.plusSeconds(200), Sandbox.Calls.class, Sandbox.Calls::ring);
+        });
+
+        adjustAt(start.plusSeconds(300));
+
+        Duration first = box.driver.delays.get("open");
+        assertTrue(!first.isNegative() && first.compareTo(box.driver.delays.get("close")) < 0);
     }
 
     private List<String> adjustAt(Instant now) throws Exception {

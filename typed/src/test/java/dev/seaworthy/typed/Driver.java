@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
@@ -16,7 +17,9 @@ import dev.seaworthy.engine.session.StateDigest;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -27,6 +30,7 @@ import java.util.function.Consumer;
 final class Driver implements StateMachineHandle, CommandContext {
     final List<String> effects = new ArrayList<>();
     final List<String> commands = new ArrayList<>();
+    final Map<String, Duration> delays = new HashMap<>();
     CommandHandler machine;
     CommandHandler leader;
     CommandHandler nearest;
@@ -34,6 +38,7 @@ final class Driver implements StateMachineHandle, CommandContext {
     long epochMillis = 1_000_000_000;
     int clusterVersion = 1;
     int commandVersion;
+    String caller = "";
 
     /** Whether the log has outcomes, so that only the leader runs a call. */
     boolean hasOutcomes;
@@ -102,7 +107,9 @@ final class Driver implements StateMachineHandle, CommandContext {
     public CompletableFuture<byte[]> execute(byte[] command, int version) {
         commandVersion = version;
         commands.add(new String(command, UTF_8).replace('"', '\''));
-        return answer(() -> hasOutcomes ? evaluate(command, null) : machine.apply(nextEntry(), command));
+        return answer(() -> hasOutcomes
+                ? evaluate(new AuthenticatedRequest(caller, command).encode(), null)
+                : machine.apply(nextEntry(), command));
     }
 
     @Override
@@ -158,6 +165,7 @@ final class Driver implements StateMachineHandle, CommandContext {
     @Override
     public void schedule(String timerId, Duration delay) {
         effects.add("schedule " + timerId);
+        delays.put(timerId, delay);
     }
 
     @Override

@@ -128,6 +128,37 @@ class IndexTest {
     }
 
     @Test
+    void rowWithoutAValidKeyCanBeRemoved() throws Exception {
+        driver.hasOutcomes = true;
+        command(tx -> tx.put(USERS, 7L, new User("x".repeat(10_000), 0)));
+        driver.clusterVersion = 2;
+        command(tx -> {});
+        step();
+        ServiceClient<Calls> client = ServiceClient.of(Calls.class, driver);
+        ParkedTimer fill = client.parkedTimers().get(0);
+        assertTrue(fill.toString().contains("the row 7 "), fill::toString);
+
+        command(tx -> tx.remove(USERS, 7L));
+        client.retryTimer(fill.id());
+        step();
+
+        assertTrue(this.<Boolean>call(tx -> tx.isReady(BY_CITY)));
+    }
+
+    @Test
+    void idempotencyKeyIsNotUsedUpWhileTheIndexIsNotReady() throws Exception {
+        driver.hasOutcomes = true;
+        command(tx -> tx.put(USERS, 7L, new User("Oslo", 0)));
+        driver.clusterVersion = 2;
+        code = tx -> tx.find(BY_CITY, "Oslo");
+        Calls repeatable = ServiceClient.of(Calls.class, driver).withKey("k").blocking();
+
+        assertThrows(RejectedException.class, repeatable::run);
+        step();
+        repeatable.run();
+    }
+
+    @Test
     void boundsOfAScanIncludeOrExcludeAllRowsWithThatKey() {
         driver.clusterVersion = 2;
         command(tx -> LongStream.range(0, 8).forEach(id -> tx.put(USERS, id, new User(CITIES.get((int) id % 4), 0))));

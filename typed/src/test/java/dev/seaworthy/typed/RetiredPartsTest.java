@@ -103,7 +103,7 @@ class RetiredPartsTest {
                 Optional.of(new One.Contact("bob", new One.Fax(0))),
                 driver.client(One.class).save(ANN));
         assertTrue(hasCoupons());
-        assertEquals(List.of(), driver.effects);
+        assertEquals(List.of("schedule $fillIndex coupons.byCode"), driver.effects, "the new code did not maintain it");
     }
 
     @Test

@@ -73,7 +73,7 @@ class CallerNamesTest {
     @Test
     void hostsNameCertificates(@TempDir Path home) throws Exception {
         Certificates authority = new Certificates(home.resolve("ca"));
-        TlsFiles own = authority.certificate("host", "ip:127.0.0.1,uri:seaworthy:node:1", "-1H");
+        TlsFiles own = authority.certificate("host", "ip:127.0.0.1", "-1H");
         try (EmbeddedGroupCluster cluster = EmbeddedGroupCluster.start(
                 home.resolve("data"),
                 1,
@@ -81,10 +81,13 @@ class CallerNamesTest {
             GroupServer host = cluster.server(1);
             try (GroupClient ann =
                             new GroupClient(optionsOf(host.clientAddress(), authority.certificate("ann", "", "-1H")));
+                    GroupClient namedHost = new GroupClient(optionsOf(
+                            host.clientAddress(), authority.certificate("second", "uri:seaworthy:node:2", "-1H")));
                     GroupClient otherHost = new GroupClient(optionsOf(host.clientAddress(), own))) {
                 ann.createGroup(1, List.of(1L)).join();
                 assertCaller("ann", ann.group(1));
                 assertCaller("root", otherHost.group(1));
+                assertCaller("root", namedHost.group(1));
                 assertCaller("root", host.client().group(1));
                 assertTrue(text(ann.group(1).query(bytes("[\"$channels\",[]]")).join())
                         .contains("only root"));
@@ -110,7 +113,7 @@ class CallerNamesTest {
 
     private static void assertCaller(String expected, StateMachineHandle handle) {
         Context context = ServiceClient.of(Context.class, handle).blocking();
-        assertEquals(List.of(expected, expected), List.of(context.sign(), context.whoAmI()));
+        assertEquals(List.of(expected, expected), List.of(context.whoAmI(), context.sign()));
     }
 
     private static ConnectOptions optionsOf(HostPort address, TlsFiles tls) throws IOException {

@@ -12,8 +12,8 @@ import java.util.List;
  * One pass over a channel: reads its first messages, delivers them one after the other, and acknowledges them together.
  * Any number of passes may run at once, also with stale reads, and may stop at any step.
  *
- * <p>A pass ends at a rejected message, so that the sender has its callback before any later message is delivered. That
- * is why a receiver needs to remember only its last answer to each sender. Immutable.
+ * <p>A pass ends at a rejected message, so that the sender has its callback before any later message is delivered.
+ * Immutable.
  *
  * @param sender the id by which other groups know this one
  * @param delivered how many of the messages have been delivered

@@ -50,11 +50,21 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
             }
         }
         definition.retiredRows.forEach((name, since) -> {
-            if (since <= tx.version() && tx.read(TableFormat.TASKS.encodeKey(name)) == null) {
+            if (since > tx.version() && name.startsWith("#")) {
+                // This code does not maintain the index, so older code must fill it again before it uses it.
+                tx.write(TableFormat.TASKS.encodeKey(name.substring(1)), null);
+            } else if (since <= tx.version() && tx.read(TableFormat.TASKS.encodeKey(name)) == null) {
                 tx.write(TableFormat.SIZES.encodeKey(name), null);
                 continueFrom(DELETE, name, firstRow(TableFormat.prefixOf(name), tx));
             }
         });
+    }
+
+    /** Whether an index of the transaction's version has not begun, as after a salvage. */
+    boolean lacksAny() {
+        return definition.indexes.values().stream()
+                .anyMatch(it ->
+                        it.index.since() <= tx.version() && tx.read(TableFormat.TASKS.encodeKey(it.name)) == null);
     }
 
     @Override
@@ -102,8 +112,7 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
         Map.Entry<byte[], byte[]> row = tx.guard.control.next(cursor);
         long bytes = 0;
         for (int left = STEP_ROWS_MAX; row != null && left > 0 && bytes < STEP_BYTES_MAX; left--) {
-            OpenIndex.Change change =
-                    index.changeOf(row.getKey(), null, format.table.values.decode(row.getValue(), tx.version()));
+            OpenIndex.Change change = entryOf(index, row);
             if (change.conflict() != null) {
                 throw new IllegalStateException("the rows " + format.table.decodeKey(index.holderOf(change.after()))
                         + " and " + format.table.decodeKey(row.getKey()) + " have the same key of the unique index "
@@ -114,6 +123,18 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
             row = tx.guard.control.next(cursor);
         }
         continueFrom(FILL, format.name, row);
+    }
+
+    private <K, V> OpenIndex.Change entryOf(OpenIndex<?, K, V> index, Map.Entry<byte[], byte[]> row) {
+        TableFormat<K, V> table = index.format().table;
+        try {
+            return index.changeOf(row.getKey(), null, table.values.decode(row.getValue(), tx.version()));
+        } catch (RuntimeException e) {
+            throw new IllegalStateException(
+                    "the row " + table.decodeKey(row.getKey()) + " has no valid key of the index " + index.format().name
+                            + ": change or remove it, and retry this timer (" + Failures.describe(e) + ")",
+                    e);
+        }
     }
 
     /** @param next null if the task is done */

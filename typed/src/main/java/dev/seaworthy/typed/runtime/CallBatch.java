@@ -79,7 +79,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
 
         byte[] run() {
             AuthenticatedRequest authenticated = AuthenticatedRequest.decode(begin());
-            incoming = call.timerId() == null ? IncomingMessage.in(authenticated.bytes(), definition) : null;
+            incoming = call.timerId() == null ? IncomingMessage.in(authenticated, definition) : null;
             byte[] request = incoming == null ? authenticated.bytes() : incoming.request();
             Optional<Boolean> earlierAnswer = incoming == null
                     ? Optional.empty()
@@ -117,7 +117,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             if (contained.failure != null && call.timerId() != null) {
                 write(tx -> new ParkedTimers(tx).park(contained.failure, request));
             }
-            byte[] reply = incoming == null ? result.reply() : consume(contained, result.reply());
+            byte[] reply = incoming == null ? result.reply() : consume(contained, result);
             state = new State(state.rows(), isEarly ? 0 : state.position(), state.version(), state.epochMillis());
             CallOutcome outcome = new CallOutcome(
                     contained.method,
@@ -138,12 +138,15 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             return bytes;
         }
 
-        /** Returns the reply for the relay, which repeats a message that has timed out. */
-        private byte[] consume(ContainedCall contained, byte[] reply) {
-            if (contained.failure != null && contained.failure.cause() == CallFailure.Cause.TIMEOUT) {
-                return reply;
+        /** Returns the reply for the relay, which repeats a message that has failed through no fault of its own. */
+        private byte[] consume(ContainedCall contained, Execution.Result result) {
+            boolean waitsForStuckCalls = contained.failure != null
+                    && contained.failure.cause() == CallFailure.Cause.TIMEOUT
+                    && !call.timedOut();
+            if (result.isTemporary() || waitsForStuckCalls) {
+                return result.reply();
             }
-            boolean hadEffect = Reply.isResult(reply);
+            boolean hadEffect = contained.execution != null && contained.failure == null && result.thrown() == null;
             write(tx -> new Outboxes(definition, tx).onExecuted(incoming.from(), incoming.message(), hadEffect));
             return IncomingMessage.reply(0, hadEffect);
         }

@@ -117,8 +117,8 @@ final class ContainedCall {
             return Execution.Result.without(state, known, null);
         }
         Execution.Result result = execute(state, seed, decoded);
-        if (failure != null) {
-            // A repetition may succeed when the rules are corrected.
+        if (failure != null || result.isTemporary()) {
+            // A repetition may succeed later, or when the rules are corrected.
             return result;
         }
         OpenTransaction after = new OpenTransaction(definition, result.state(), seed, control);
@@ -131,7 +131,8 @@ final class ContainedCall {
                 result.effects(),
                 after.changes,
                 result.bytes() + after.bytes(),
-                result.thrown());
+                result.thrown(),
+                false);
     }
 
     private Execution.Result execute(State state, StateDigest seed, Request decoded) {

@@ -40,7 +40,9 @@ public record DiskFactory(Definition definition, WriteBufferBudget budget) imple
             }
             copied.gaps().stream().map(this::describe).distinct().forEach(losses);
             TableSalvage.change(
-                    directory, budget, state -> state.with(withIndexesReset(withSizes(withSchema(state.rows())))));
+                    directory,
+                    budget,
+                    state -> withOutboxes(state.with(withIndexesReset(withSizes(withSchema(state.rows()))))));
         }
         Database records = Database.openSalvaged(open(directory), ApplicationLimits.DEFAULT, losses);
         ApplicationView view = records.application().view();
@@ -60,7 +62,11 @@ public record DiskFactory(Definition definition, WriteBufferBudget budget) imple
         byte[] sequences = TableFormat.SEQUENCES.prefix;
         return "the rows between " + nameOf(gap.after(), "the beginning") + " and " + nameOf(gap.before(), "the end")
                 + ", or their last changes"
-                + (gap.overlaps(sequences, Rows.endOf(sequences)) ? ", so nextId may repeat ids" : "");
+                + (gap.overlaps(sequences, Rows.endOf(sequences)) ? ", so nextId may repeat ids" : "")
+                + (gap.overlaps(OutboxFormat.KEY_PREFIX, Rows.endOf(OutboxFormat.KEY_PREFIX))
+                                && !definition.outboxes.isEmpty()
+                        ? ", so messages may be lost or repeated"
+                        : "");
     }
 
     private String nameOf(byte[] key, String end) {
@@ -89,6 +95,12 @@ public record DiskFactory(Definition definition, WriteBufferBudget budget) imple
         return rows.get(SchemaGuard.KEY) != null
                 ? rows
                 : rows.with(SchemaGuard.KEY, null, TableFormat.SCHEMA.values.encode(definition.schemaText, 1));
+    }
+
+    private State withOutboxes(State stored) {
+        OpenTransaction tx = new OpenTransaction(definition, stored, null, CallControl.NONE);
+        definition.outboxes.values().forEach(new Outboxes(definition, tx)::recount);
+        return stored.with(tx.rows());
     }
 
     /** Entries may be lost, so each index is filled again. */

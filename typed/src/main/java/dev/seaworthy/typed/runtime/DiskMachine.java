@@ -38,7 +38,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
     public static DiskMachine open(Definition definition, Path directory, WriteBufferBudget budget) throws IOException {
         DiskMachine machine = new DiskMachine(definition, TableDatabase.open(directory, budget));
         try {
-            machine.dispatcher.continueFrom(State.of(machine.committed));
+            machine.dispatcher.open(State.of(machine.committed));
             machine.dispatcher.schemas.check(machine.dispatcher.state());
             return machine;
         } catch (RuntimeException e) {
@@ -85,7 +85,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
     @Override
     public byte[] query(byte[] query) {
         try (LevelDbSnapshot view = database.snapshot()) {
-            return dispatcher.query(State.of(view), query);
+            return dispatcher.query(State.of(view), query, "");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
@@ -36,6 +37,7 @@ final class Dispatcher {
     private volatile long schemaIndex;
     private volatile long outboxIndex;
     private volatile int version;
+    private volatile boolean lacksTasks;
 
     Dispatcher(Definition definition, CallObserver observer) {
         this.definition = definition;
@@ -68,9 +70,16 @@ final class Dispatcher {
         return schemaIndex;
     }
 
-    /** That of the state. */
-    int version() {
-        return version;
+    /** The state was loaded from a database. */
+    void open(State stored) {
+        continueFrom(stored);
+        lacksTasks = new BackgroundTasks(definition, new OpenTransaction(definition, stored, null, CallControl.NONE))
+                .lacksAny();
+    }
+
+    /** See {@link Evaluator#awaitsCall}. */
+    boolean awaitsCall(int clusterVersion) {
+        return definition.hasBackgroundTasks() && hasCommands && (version < clusterVersion || lacksTasks);
     }
 
     long outboxIndex() {
@@ -87,6 +96,7 @@ final class Dispatcher {
         schemaIndex = changesSchema ? context.index() : schemaIndex;
         state = next;
         version = next.version();
+        lacksTasks = false;
         hasCommands = true;
         for (CallOutcome.Change change : outcome.changes()) {
             changedBytes += (long) change.key().length + change.value().length + Rows.OVERHEAD_BYTES;
@@ -206,9 +216,9 @@ final class Dispatcher {
         return result;
     }
 
-    byte[] query(State committed, byte[] encoded) {
-        AuthenticatedRequest authenticated = AuthenticatedRequest.decode(encoded);
-        byte[] query = authenticated.bytes();
+    /** @param caller as for {@link #apply}: behind a wrapper, no server keeps a client from naming itself */
+    byte[] query(State committed, byte[] encoded, String caller) {
+        byte[] query = AuthenticatedRequest.decode(encoded).bytes();
         Request request;
         try {
             request = Request.decode(
@@ -219,7 +229,7 @@ final class Dispatcher {
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(committed, e.getMessage());
         }
-        return run(new Execution(definition, committed, null, request.invocation(), authenticated::caller))
+        return run(new Execution(definition, committed, null, request.invocation(), () -> caller))
                 .reply();
     }
 

@@ -25,6 +25,7 @@ public record Execution(
      * @param changes the rows that it has written, by key; null for one that it has removed
      * @param bytes about the memory that the changes take
      * @param thrown the business error, or the limit that was exceeded; null if the call has returned
+     * @param isTemporary whether the library has caused that, for a reason that will pass
      */
     public record Result(
             State state,
@@ -32,9 +33,10 @@ public record Execution(
             List<Effect> effects,
             Map<byte[], byte[]> changes,
             long bytes,
-            Exception thrown) {
+            Exception thrown,
+            boolean isTemporary) {
         static Result without(State state, byte[] reply, Exception thrown) {
-            return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown);
+            return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown, false);
         }
 
         /** When a timer is due after this call, and what it calls; empty if it is not scheduled. */
@@ -67,26 +69,30 @@ public record Execution(
     }
 
     private Result run(Function<Transaction, ?> rules, CallControl control) {
+        OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
+        transaction.caller = caller;
         try {
-            return runWithinLimits(rules, control);
+            return runWithinLimits(rules, transaction);
         } catch (LimitExceededException e) {
-            return Result.without(state, Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()), e);
+            return undone(transaction, Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()), e);
         }
     }
 
-    private Result runWithinLimits(Function<Transaction, ?> rules, CallControl control) {
+    private Result undone(OpenTransaction transaction, byte[] reply, Exception thrown) {
+        return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown, transaction.isTemporary(thrown));
+    }
+
+    private Result runWithinLimits(Function<Transaction, ?> rules, OpenTransaction transaction) {
         ServiceMethod method = invocation.method();
         // The answers of queries are not compared, so they need not wait for the cluster's version.
         int version = seed == null ? definition.contract.version() : state.version();
-        OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
-        transaction.caller = caller;
         Object result;
         try {
             result = invocation.on(definition.targetOf(method, transaction, rules));
         } catch (Exception thrown) {
             transaction.guard.close();
             ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));
-            return Result.without(state, Reply.ofError(state.position(), version, error, thrown), thrown);
+            return undone(transaction, Reply.ofError(state.position(), version, error, thrown), thrown);
         }
         transaction.guard.close();
         return new Result(
@@ -95,7 +101,8 @@ public record Execution(
                 transaction.effects,
                 transaction.changes,
                 transaction.bytes(),
-                null);
+                null,
+                false);
     }
 
     /** Reads a state as a query does. */

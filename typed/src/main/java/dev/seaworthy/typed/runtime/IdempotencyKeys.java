@@ -45,7 +45,9 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
             return null;
         } else if (!hasDigest(row, digest) && !hasDigest(row, digestWithCaller)) {
             return Reply.ofRefusal(
-                    position, Reply.REFUSED, "its idempotency key was used for another call: choose a new key");
+                    position,
+                    Reply.REFUSED,
+                    "its idempotency key belongs to an earlier call with another method, arguments or caller");
         }
         return Reply.withPosition(position, Arrays.copyOfRange(row, HEADER_BYTES, row.length));
     }

@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
@@ -13,9 +14,14 @@ record IncomingMessage(Channel from, Message message) {
     private static final Contract CONTRACT = Contract.of(OutboxAdministration.class);
     private static final ServiceMethod RECEIVE = CONTRACT.methods().get("$receive");
 
-    /** Null unless the request is such a call, for an outbox of the service. */
-    static IncomingMessage in(byte[] request, Definition definition) {
-        if (definition.outboxes.isEmpty() || !Decoder.firstStringOf(request).equals(RECEIVE.name())) {
+    /** Null unless the request is such a call, for an outbox of the service. Hosts without TLS are anonymous. */
+    static IncomingMessage in(AuthenticatedRequest authenticated, Definition definition) {
+        byte[] request = authenticated.bytes();
+        boolean mayRelay =
+                authenticated.caller().isEmpty() || authenticated.caller().equals(OutboxAdministration.RELAY);
+        if (definition.outboxes.isEmpty()
+                || !mayRelay
+                || !Decoder.firstStringOf(request).equals(RECEIVE.name())) {
             return null;
         }
         try {

@@ -63,6 +63,11 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
         return dispatcher.apply(context, command.bytes(), command.caller());
     }
 
+    /** A query of such a test. */
+    public byte[] query(AuthenticatedRequest query) {
+        return dispatcher.query(dispatcher.state(), query.bytes(), query.caller());
+    }
+
     @Override
     public void onTimer(CommandContext context, String timerId) {
         dispatcher.onTimer(context, timerId);
@@ -85,7 +90,7 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
 
     @Override
     public byte[] query(byte[] query) {
-        return dispatcher.query(dispatcher.state(), query);
+        return dispatcher.query(dispatcher.state(), query, "");
     }
 
     @Override

@@ -29,7 +29,16 @@ record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
 
     /** Either row is null if it does not exist. */
     Change changeOf(byte[] rowKey, V before, V after) {
-        return new Change(this, rowKey, format.prefixOf(before), format.prefixOf(after));
+        return new Change(this, rowKey, storedPrefixOf(before), format.prefixOf(after));
+    }
+
+    /** A row that is older than the index may have no valid key. It then has no entry, and must remain removable. */
+    private byte[] storedPrefixOf(V row) {
+        try {
+            return format.prefixOf(row);
+        } catch (RuntimeException invalid) {
+            return null;
+        }
     }
 
     private RejectedException conflict(byte[] prefix, byte[] rowKey) {
@@ -65,7 +74,7 @@ record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
         byte[] stored = tx.guard.control.fromDatabase(() -> rows.get(rowKey));
         tx.guard.control.onRead(rowKey, stored);
         V row = stored == null ? null : format.table.values.decode(stored, tx.version());
-        return Arrays.equals(format.prefixOf(row), prefix) ? row : null;
+        return Arrays.equals(storedPrefixOf(row), prefix) ? row : null;
     }
 
     Scan<K, V> find(I key) {

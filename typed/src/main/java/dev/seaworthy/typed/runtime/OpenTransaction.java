@@ -55,6 +55,9 @@ final class OpenTransaction implements Transaction {
     private long draws;
     private long messages;
 
+    /** The last exception whose cause will pass; null if there was none. */
+    private RuntimeException temporary;
+
     // A write needs the previous value, which the rules have usually just read.
     private byte[] lastKey;
     private byte[] lastValue;
@@ -70,6 +73,16 @@ final class OpenTransaction implements Transaction {
 
     Rows rows() {
         return rows;
+    }
+
+    /** Marks an exception as one whose cause will pass, and returns it. */
+    RuntimeException temporary(RuntimeException e) {
+        temporary = e;
+        return e;
+    }
+
+    boolean isTemporary(Exception thrown) {
+        return thrown.equals(temporary);
     }
 
     /** About the memory that its changes take. */
@@ -124,7 +137,8 @@ final class OpenTransaction implements Transaction {
         boolean isReady = isReady(index);
         IndexFormat<I, K, V> format = definition.formatOf(index);
         if (!isReady) {
-            throw new RejectedException("the index " + format.name + " is not ready: try again when it is filled");
+            throw temporary(
+                    new RejectedException("the index " + format.name + " is not ready: try again when it is filled"));
         }
         return new OpenIndex<>(format, this);
     }
@@ -375,8 +389,8 @@ final class OpenTransaction implements Transaction {
     private OutboxFormat requireAdded(Declaration outbox) {
         OutboxFormat format = inCommand("send", () -> definition.formatOfOutbox(outbox));
         if (outbox.since() > version) {
-            throw new RejectedException("the outbox " + outbox.name() + " needs version " + outbox.since()
-                    + ": try again when all members are upgraded");
+            throw temporary(new RejectedException("the outbox " + outbox.name() + " needs version " + outbox.since()
+                    + ": try again when all members are upgraded"));
         }
         return format;
     }

@@ -4,8 +4,11 @@ import dev.seaworthy.typed.Query;
 import java.util.List;
 import java.util.UUID;
 
-/** The methods through which a relay empties the outboxes. Only {@code root} and anonymous callers may read them. */
+/** The methods through which a relay empties the outboxes. */
 public interface OutboxAdministration {
+    /** The only caller that may use them: a server's own handle, or another host. */
+    String RELAY = "root";
+
     /**
      * The messages that are delivered in order.
      *
@@ -38,8 +41,8 @@ public interface OutboxAdministration {
     void $acknowledge(Channel channel, long id, boolean isRejected);
 
     /**
-     * Executes the message of another group, unless that was done before. Returns false if it has had no effect. Only
-     * the answer for the last message is kept, so a relay must acknowledge a rejection before it sends the next.
+     * Executes the message of another group, unless that was done before. Returns false if it has had no effect. That
+     * is remembered for the last 1,000 such messages of each sender.
      *
      * @param from names the sender
      */

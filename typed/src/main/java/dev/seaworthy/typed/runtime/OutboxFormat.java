@@ -11,14 +11,15 @@ import java.util.Arrays;
 final class OutboxFormat {
     static final String TABLE_PREFIX = "#outbox:";
 
-    private static final byte[] KEY_PREFIX = TABLE_PREFIX.getBytes(StandardCharsets.US_ASCII);
+    static final byte[] KEY_PREFIX = TABLE_PREFIX.getBytes(StandardCharsets.US_ASCII);
 
     /** Stored by their ordinals: only append. */
     enum Part {
         BYTES,
         HEADS,
         SENDERS,
-        MESSAGES
+        MESSAGES,
+        REJECTIONS
     }
 
     /** The numbers that a part does not need are 0. */
@@ -27,8 +28,8 @@ final class OutboxFormat {
     /** The ids of the last message that was sent to a group, and of the last that was acknowledged. */
     record Head(long sent, long acknowledged) {}
 
-    /** The last message that a group has received from another. */
-    record Sender(long id, boolean hadEffect) {}
+    /** The id of the last message that a group has received from another, and how many it has rejected. */
+    record Sender(long id, long rejections) {}
 
     /** @param ifRejected the request of the callback; empty for a system outside */
     record Stored(OutboxAdministration.Message message, String ifRejected) {}
@@ -42,6 +43,7 @@ final class OutboxFormat {
     final TableFormat<Key, Head> heads;
     final TableFormat<Key, Sender> senders;
     final TableFormat<Key, Stored> messages;
+    final TableFormat<Key, Boolean> rejections;
 
     OutboxFormat(Declaration declaration) {
         this.declaration = declaration;
@@ -52,6 +54,7 @@ final class OutboxFormat {
         heads = partOf(Head.class);
         senders = partOf(Sender.class);
         messages = partOf(Stored.class);
+        rejections = partOf(Boolean.class);
     }
 
     private <V> TableFormat<Key, V> partOf(Class<V> type) {

@@ -1,6 +1,5 @@
 package dev.seaworthy.typed.runtime;
 
-import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.runtime.OutboxFormat.Head;
@@ -13,7 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -24,6 +25,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
 
     private static final int BATCH_MESSAGES_MAX = 100;
     private static final int BATCH_CHARACTERS_MAX = 1 << 20;
+    private static final int REJECTIONS_MAX = 1_000;
     private static final int OVERHEAD_BYTES = 200;
     private static final Key BYTES = new Key(Part.BYTES, 0, 0);
 
@@ -34,8 +36,8 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         if (payload.bytes().length > MESSAGE_BYTES_MAX) {
             throw new LimitExceededException("a message for the outbox " + name, MESSAGE_BYTES_MAX, "bytes");
         } else if (tx.get(outbox.bytes, BYTES).orElse(0L) >= bytesMax) {
-            throw new LimitExceededException(
-                    "the outbox " + name + ", whose Relay is missing or cannot deliver,", bytesMax, "bytes");
+            throw tx.temporary(new LimitExceededException(
+                    "the outbox " + name + ", whose Relay is missing or cannot deliver,", bytesMax, "bytes"));
         }
         Head head = headOf(outbox, group);
         long id = Math.max(head.sent() + 1, 1_000 * tx.now().toEpochMilli());
@@ -76,7 +78,10 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
                 .prefix(Part.HEADS)
                 .entries()
                 .filter(it -> it.getValue().sent() > it.getValue().acknowledged())
-                .forEach(it -> channels.add(new Channel(name, it.getKey().group()))));
+                .map(it -> new Channel(name, it.getKey().group()))
+                // Damage may have cost the last messages.
+                .filter(it -> firstOf(it).findAny().isPresent())
+                .forEach(channels::add));
         return channels;
     }
 
@@ -128,21 +133,23 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         });
     }
 
-    /** A {@link CallBatch} executes the message in place of this method, unless it has no such outbox. */
+    /** A {@link CallBatch} executes the message in place of this method, unless it must be refused. */
     @Override
     public boolean $receive(Channel from, Message message) {
+        requireRelay();
         throw unknown(from);
     }
 
     /** Whether a message has had an effect; empty if it is new. */
     Optional<Boolean> answerTo(Channel from, Message message) {
-        return senderOf(from)
-                .filter(last -> message.id() <= last.id())
-                .map(last -> message.id() < last.id() || last.hadEffect());
+        return message.id() > senderOf(from).id()
+                ? Optional.empty()
+                : Optional.of(tx.get(formatOf(from).rejections, new Key(Part.REJECTIONS, from.group(), message.id()))
+                        .isEmpty());
     }
 
     void onExecuted(Channel from, Message message, boolean hadEffect) {
-        long last = senderOf(from).map(Sender::id).orElse(0L);
+        long last = senderOf(from).id();
         if (last != message.previous()) {
             System.getLogger(Outboxes.class.getName())
                     .log(
@@ -153,11 +160,48 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
                                             : "that group was restored, and has forgotten some that it had sent")
                                     + ". Compare the data of both groups");
         }
-        put(formatOf(from).senders, new Key(Part.SENDERS, from.group(), 0), new Sender(message.id(), hadEffect));
+        OutboxFormat outbox = formatOf(from);
+        long rejections = senderOf(from).rejections() + (hadEffect ? 0 : 1);
+        put(outbox.senders, new Key(Part.SENDERS, from.group(), 0), new Sender(message.id(), rejections));
+        if (!hadEffect) {
+            put(outbox.rejections, new Key(Part.REJECTIONS, from.group(), message.id()), true);
+            new TableScan<>(tx.sourceOf(outbox.rejections))
+                    .prefix(Part.REJECTIONS, from.group())
+                    .keys()
+                    .limit(rejections > REJECTIONS_MAX ? 1 : 0)
+                    .forEach(oldest -> tx.write(outbox.rejections.encodeKey(oldest), null));
+        }
     }
 
-    private Optional<Sender> senderOf(Channel from) {
-        return tx.get(formatOf(from).senders, new Key(Part.SENDERS, from.group(), 0));
+    private Sender senderOf(Channel from) {
+        return tx.get(formatOf(from).senders, new Key(Part.SENDERS, from.group(), 0))
+                .orElse(new Sender(0, 0));
+    }
+
+    /** Makes the heads and the size of an outbox match the messages that a salvage has kept. */
+    void recount(OutboxFormat outbox) {
+        Map<Long, Head> heads = new TreeMap<>();
+        new TableScan<>(tx.sourceOf(outbox.heads))
+                .prefix(Part.HEADS)
+                .entries()
+                .forEach(it -> heads.put(
+                        it.getKey().group(),
+                        new Head(it.getValue().sent(), it.getValue().sent())));
+        long[] bytes = {0};
+        new TableScan<>(tx.sourceOf(outbox.messages))
+                .prefix(Part.MESSAGES)
+                .entries()
+                .forEach(it -> {
+                    long id = it.getKey().id();
+                    heads.merge(
+                            it.getKey().group(),
+                            new Head(id, id - 1),
+                            (known, own) ->
+                                    new Head(Math.max(known.sent(), id), Math.min(known.acknowledged(), id - 1)));
+                    bytes[0] += sizeOf(it.getValue());
+                });
+        heads.forEach((group, head) -> put(outbox.heads, new Key(Part.HEADS, group, 0), head));
+        put(outbox.bytes, BYTES, bytes[0]);
     }
 
     private OutboxFormat formatOf(Channel channel) {
@@ -169,8 +213,9 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     }
 
     private void requireRelay() {
-        if (!tx.caller().orElse("root").equals("root")) {
-            throw new RejectedException("only root may use the outboxes: give the Relay its server's own handle");
+        if (!tx.caller().equals(Optional.of(RELAY))) {
+            throw new RejectedException("only root may use the outboxes: give the Relay its server's own handle, the"
+                    + " server the service without a wrapper, and hosts certificates that name them");
         }
     }
 }

@@ -57,11 +57,6 @@ public record Reply(long position, String status, Object result, Exception failu
         return Arrays.copyOfRange(reply, comma, reply.length);
     }
 
-    static boolean isResult(byte[] reply) {
-        // Only one status begins with that character.
-        return withoutPosition(reply)[2] == OK.charAt(0);
-    }
-
     static byte[] withPosition(long position, byte[] rest) {
         byte[] start = ("[" + position).getBytes(StandardCharsets.US_ASCII);
         return ByteBuffer.allocate(start.length + rest.length)

@@ -23,7 +23,7 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
 
     @Override
     public boolean awaitsCall(int version) {
-        return dispatcher.definition.hasBackgroundTasks() && hasCommands() && dispatcher.version() < version;
+        return dispatcher.awaitsCall(version);
     }
 
     @Override

@@ -64,11 +64,14 @@ record WallClockTimers(OpenTransaction tx) {
             Map.Entry<Due, String> timer = waiting.next();
             Due due = timer.getKey();
             if (left == 0 || due.epochMillis() > nowMillis + PERIOD.toMillis()) {
-                adjustAfter(left == 0 ? Duration.ZERO : PERIOD);
+                adjustAfter(left == 0 ? Duration.ofNanos(STEP_TIMERS_MAX) : PERIOD);
                 return;
             }
             if (Arrays.equals(WAITING.encodeKey(due), keyOf(timer.getValue()))) {
-                tx.effects.add(new Effect.Schedule(timer.getValue(), Duration.ofMillis(due.epochMillis() - nowMillis)));
+                // The nanoseconds keep the order of the timers that are overdue.
+                Duration delay = Duration.ofMillis(Math.max(0, due.epochMillis() - nowMillis))
+                        .plusNanos(STEP_TIMERS_MAX - left);
+                tx.effects.add(new Effect.Schedule(timer.getValue(), delay));
             }
             tx.write(WAITING.encodeKey(due), null);
         }

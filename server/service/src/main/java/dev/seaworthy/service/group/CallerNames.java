@@ -13,6 +13,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 import java.util.Objects;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -33,8 +34,17 @@ public final class CallerNames extends ServerTransportFilter implements ServerIn
     @Override
     public Attributes transportReady(Attributes attributes) {
         SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        String name = session != null && NodeNames.isNode(session) ? User.ROOT : CallInterceptor.commonName(session);
+        String name = session != null && isHost(session) ? User.ROOT : CallInterceptor.commonName(session);
         return attributes.toBuilder().set(OF_CONNECTION, name).build();
+    }
+
+    private static boolean isHost(SSLSession session) {
+        try {
+            return NodeNames.isNode(session)
+                    || session.getPeerCertificates()[0].equals(session.getLocalCertificates()[0]);
+        } catch (SSLPeerUnverifiedException none) {
+            return false;
+        }
     }
 
     @Override

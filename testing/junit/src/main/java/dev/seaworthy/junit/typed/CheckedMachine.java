@@ -209,7 +209,7 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
 
     @Override
     public byte[] query(byte[] query) {
-        return explained(() -> machine.query(withCallerOfScript(query)));
+        return explained(() -> machine.query(AuthenticatedRequest.decode(withCallerOfScript(query))));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.seaworthy.typed.runtime.BackgroundTimers;
 import dev.seaworthy.typed.runtime.Execution;
 import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.MemoryMachine;
+import dev.seaworthy.typed.runtime.OutboxAdministration;
 import dev.seaworthy.typed.runtime.Reply;
 import dev.seaworthy.typed.runtime.ServiceMethod;
 import java.io.ByteArrayInputStream;
@@ -91,7 +92,7 @@ final class LocalReplica implements CommandContext {
     /** Makes one of a relay's calls, and returns its result. */
     Object callAsRelay(Invocation call) {
         byte[] request = Delivery.encode(call);
-        StateMachineHandle handle = as("root");
+        StateMachineHandle handle = as(OutboxAdministration.RELAY);
         Reply reply = Reply.decode(
                 call.method(),
                 (call.method().kind() == ServiceMethod.Kind.QUERY ? handle.query(request) : handle.execute(request))

@@ -1,6 +1,7 @@
 package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Turn;
 import dev.seaworthy.typed.outbox.Delivery;
@@ -77,7 +78,7 @@ final class RelayCalls {
                 CallFormatter.format(step.call),
                 null,
                 null,
-                Delivery.encode(step.call),
+                new AuthenticatedRequest(OutboxAdministration.RELAY, Delivery.encode(step.call)).encode(),
                 step,
                 step.delivery == null ? 1 : step.delivery.version());
     }

@@ -1,0 +1,113 @@
+package dev.seaworthy.typed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.typed.runtime.OutboxAdministration;
+import dev.seaworthy.typed.runtime.OutboxAdministration.Channel;
+import dev.seaworthy.typed.runtime.OutboxAdministration.Message;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** What a group answers to a relay. */
+class OutboxProtocolTest {
+    private static final Channel FROM = new Channel("calls", 1);
+    private static final Channel MAILS = new Channel("mails", 0);
+
+    interface Counter {
+        long count(boolean rejects);
+    }
+
+    @Version(2)
+    @Retired(name = "outbox mails", since = 2)
+    @Retired(name = "outbox calls", since = 2)
+    interface WithoutOutboxes extends Counter {}
+
+    record Rules(Transaction tx) implements Counter {
+        static final Outbox<String> MAILS = Outbox.of("mails", String.class);
+        static final GroupOutbox<Counter> CALLS = GroupOutbox.of("calls", Counter.class);
+
+        @Override
+        public long count(boolean rejects) {
+            if (rejects) {
+                throw new RejectedException("no");
+            }
+            tx.send(MAILS, "greetings");
+            return tx.nextId("count");
+        }
+    }
+
+    private final Driver driver = new Driver(
+            Service.of(Counter.class, Rules::new).withOutboxBytes(500).inMemory());
+    private final OutboxAdministration relay = driver.client(OutboxAdministration.class);
+
+    OutboxProtocolTest() {
+        driver.hasOutcomes = true;
+        driver.caller = "root";
+    }
+
+    private boolean receive(long id, boolean rejects) {
+        return relay.$receive(FROM, new Message(id, id - 1, new UUID(0, id), 1, "[\"count\",[" + rejects + "]]"));
+    }
+
+    /** A sender that was restored from a backup repeats earlier messages, too. */
+    @Test
+    void repeatedMessageGetsItsFirstAnswerAndHasNoEffect() {
+        for (int i = 0; i < 2; i++) {
+            assertEquals(List.of(true, false, true), List.of(receive(1, false), receive(2, true), receive(3, false)));
+        }
+        assertEquals(3, driver.client(Counter.class).count(false));
+    }
+
+    @Test
+    void onlyTheLastRejectionsAreKept() {
+        for (long id = 1; id <= 1_001; id++) {
+            assertFalse(receive(id, true));
+        }
+        assertEquals(List.of(true, false), List.of(receive(1, true), receive(2, true)));
+    }
+
+    @Test
+    void messageWaitsWhileTheReceiversOwnOutboxIsFull() {
+        for (long id = 1; id <= 3; id++) {
+            assertTrue(receive(id, false));
+        }
+        assertThrows(CallFailedException.class, () -> receive(4, false));
+
+        relay.$acknowledge(MAILS, Long.MAX_VALUE, false);
+
+        assertTrue(receive(4, false));
+    }
+
+    @Test
+    void otherClientsCannotActAsARelay() {
+        driver.caller = "ann";
+        assertThrows(RejectedException.class, () -> receive(Long.MAX_VALUE, false));
+        driver.caller = "";
+        assertTrue(receive(1, false));
+        assertThrows(RejectedException.class, () -> relay.$acknowledge(MAILS, Long.MAX_VALUE, false));
+    }
+
+    @Test
+    void retiredOutboxIsDeleted() throws Exception {
+        receive(1, false);
+        InMemoryStateMachine next = Service.<WithoutOutboxes>of(WithoutOutboxes.class, tx -> rejects -> 0)
+                .inMemory();
+        next.restore(new ByteArrayInputStream(driver.snapshot()));
+        driver.machine = next;
+        driver.clusterVersion = 2;
+
+        driver.fire(Evaluator.UPGRADE_TIMER);
+        assertTrue(new String(driver.snapshot(), UTF_8).contains("greetings"));
+        driver.fire("$deleteRows #outbox:mails");
+
+        assertFalse(new String(driver.snapshot(), UTF_8).contains("greetings"));
+    }
+}
