@@ -13,7 +13,8 @@ import java.util.List;
  */
 public record WatchBufferLimits(long bytesMax, long stallNanos, List<Reserve> reserves) {
     /**
-     * A part of the memory that only some batches may use, so that they do not wait for the others.
+     * A part of the memory that only some batches may use, so that they do not wait for the others. A response above
+     * {@link WatchLimits#largeResponseBytes} uses no reserve.
      *
      * @param batchBytesMax the size of the largest batch that may use it; at most {@code bytes}
      * @param readBytesMin how much the batch's client must have read before

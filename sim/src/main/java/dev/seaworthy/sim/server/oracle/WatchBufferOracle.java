@@ -118,7 +118,10 @@ public final class WatchBufferOracle {
         streams.forEach((stream, progress) -> {
             if (!inMemory.isEmpty() && progress.hasCredit && !progress.hasEnded) {
                 Batch due = new Batch(stream.bytesDue(revision), progress.sentBytes);
-                if (due.bytes() > 0 && limits.reserves().stream().anyMatch(it -> hasSpace(it, due, inMemory))) {
+                boolean isLarge = due.bytes() > cluster.spec().watchLimits().largeResponseBytes();
+                if (due.bytes() > 0
+                        && !isLarge
+                        && limits.reserves().stream().anyMatch(it -> hasSpace(it, due, inMemory))) {
                     cluster.report(
                             WatchOracle.WATCHES,
                             "READER_WAITS",
