@@ -102,8 +102,8 @@ record SeaworthyProperties(
                 .replace("join()", "seaworthy.join=true");
         String remedy = isEmpty()
                 ? "Check the RaftServerCustomizer beans."
-                : "Check seaworthy.node-id (%d), seaworthy.members (%s) and seaworthy.directory (%s)"
-                                .formatted(nodeId, members, directory)
+                : "Check seaworthy.node-id (" + nodeId + "), seaworthy.members (" + members
+                        + ") and seaworthy.directory (" + directory + ")"
                         + (clientAddress == null ? "" : ", and seaworthy.client-address (" + clientAddress + ")")
                         + (tls == null ? "." : ", and the files of seaworthy.tls.*.");
         return new SetupException("The Seaworthy member cannot start: " + problem, remedy, failure);
