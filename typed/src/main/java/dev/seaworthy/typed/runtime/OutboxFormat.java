@@ -23,7 +23,7 @@ final class OutboxFormat {
     }
 
     /** The numbers that a part does not need are 0. */
-    record Key(Part part, long group, long id) {}
+    record RowKey(Part part, long group, long id) {}
 
     /** The ids of the last message that was sent to a group, and of the last that was acknowledged. */
     record Head(long sent, long acknowledged) {}
@@ -39,11 +39,11 @@ final class OutboxFormat {
     /** Null for calls. */
     final ValueFormat<?> payloads;
 
-    final TableFormat<Key, Long> bytes;
-    final TableFormat<Key, Head> heads;
-    final TableFormat<Key, Sender> senders;
-    final TableFormat<Key, Stored> messages;
-    final TableFormat<Key, Boolean> rejections;
+    final TableFormat<RowKey, Long> bytes;
+    final TableFormat<RowKey, Head> heads;
+    final TableFormat<RowKey, Sender> senders;
+    final TableFormat<RowKey, Stored> messages;
+    final TableFormat<RowKey, Boolean> rejections;
 
     OutboxFormat(Declaration declaration) {
         this.declaration = declaration;
@@ -57,8 +57,8 @@ final class OutboxFormat {
         rejections = partOf(Boolean.class);
     }
 
-    private <V> TableFormat<Key, V> partOf(Class<V> type) {
-        return new TableFormat<>(Table.of(TABLE_PREFIX + declaration.name(), Key.class, type));
+    private <V> TableFormat<RowKey, V> partOf(Class<V> type) {
+        return new TableFormat<>(Table.of(TABLE_PREFIX + declaration.name(), RowKey.class, type));
     }
 
     static boolean isRowOfAny(byte[] key) {

@@ -3,8 +3,8 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.runtime.OutboxFormat.Head;
-import dev.seaworthy.typed.runtime.OutboxFormat.Key;
 import dev.seaworthy.typed.runtime.OutboxFormat.Part;
+import dev.seaworthy.typed.runtime.OutboxFormat.RowKey;
 import dev.seaworthy.typed.runtime.OutboxFormat.Sender;
 import dev.seaworthy.typed.runtime.OutboxFormat.Stored;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     private static final int BATCH_CHARACTERS_MAX = 1 << 20;
     private static final int REJECTIONS_MAX = 1_000;
     private static final int OVERHEAD_BYTES = 200;
-    private static final Key BYTES = new Key(Part.BYTES, 0, 0);
+    private static final RowKey BYTES = new RowKey(Part.BYTES, 0, 0);
 
     /** @param ifRejected empty for a system outside */
     void add(OutboxFormat outbox, long group, UUID uuid, Request.Encoded payload, byte[] ifRejected) {
@@ -43,8 +43,8 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         long id = Math.max(head.sent() + 1, 1_000 * tx.now().toEpochMilli());
         Stored stored = new Stored(
                 new Message(id, head.sent(), uuid, payload.version(), text(payload.bytes())), text(ifRejected));
-        put(outbox.messages, new Key(Part.MESSAGES, group, id), stored);
-        put(outbox.heads, new Key(Part.HEADS, group, 0), new Head(id, head.acknowledged()));
+        put(outbox.messages, new RowKey(Part.MESSAGES, group, id), stored);
+        put(outbox.heads, new RowKey(Part.HEADS, group, 0), new Head(id, head.acknowledged()));
         count(outbox, sizeOf(stored));
     }
 
@@ -63,10 +63,10 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     }
 
     private Head headOf(OutboxFormat outbox, long group) {
-        return tx.get(outbox.heads, new Key(Part.HEADS, group, 0)).orElse(new Head(0, 0));
+        return tx.get(outbox.heads, new RowKey(Part.HEADS, group, 0)).orElse(new Head(0, 0));
     }
 
-    private <V> void put(TableFormat<Key, V> part, Key key, V value) {
+    private <V> void put(TableFormat<RowKey, V> part, RowKey key, V value) {
         tx.write(part.encodeKey(key), part.values.encode(value, 1));
     }
 
@@ -103,7 +103,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         OutboxFormat outbox = formatOf(channel);
         return new TableScan<>(tx.sourceOf(outbox.messages))
                 .prefix(Part.MESSAGES, channel.group())
-                .after(new Key(
+                .after(new RowKey(
                         Part.MESSAGES,
                         channel.group(),
                         headOf(outbox, channel.group()).acknowledged()))
@@ -118,10 +118,10 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         long group = channel.group();
         firstOf(channel).takeWhile(it -> it.message().id() <= id).forEach(stored -> {
             long removed = stored.message().id();
-            tx.write(outbox.messages.encodeKey(new Key(Part.MESSAGES, group, removed)), null);
+            tx.write(outbox.messages.encodeKey(new RowKey(Part.MESSAGES, group, removed)), null);
             put(
                     outbox.heads,
-                    new Key(Part.HEADS, group, 0),
+                    new RowKey(Part.HEADS, group, 0),
                     new Head(headOf(outbox, group).sent(), removed));
             count(outbox, -sizeOf(stored));
             if (isRejected && removed == id && !stored.ifRejected().isEmpty()) {
@@ -144,7 +144,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     Optional<Boolean> answerTo(Channel from, Message message) {
         return message.id() > senderOf(from).id()
                 ? Optional.empty()
-                : Optional.of(tx.get(formatOf(from).rejections, new Key(Part.REJECTIONS, from.group(), message.id()))
+                : Optional.of(tx.get(formatOf(from).rejections, new RowKey(Part.REJECTIONS, from.group(), message.id()))
                         .isEmpty());
     }
 
@@ -162,9 +162,9 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         }
         OutboxFormat outbox = formatOf(from);
         long rejections = senderOf(from).rejections() + (hadEffect ? 0 : 1);
-        put(outbox.senders, new Key(Part.SENDERS, from.group(), 0), new Sender(message.id(), rejections));
+        put(outbox.senders, new RowKey(Part.SENDERS, from.group(), 0), new Sender(message.id(), rejections));
         if (!hadEffect) {
-            put(outbox.rejections, new Key(Part.REJECTIONS, from.group(), message.id()), true);
+            put(outbox.rejections, new RowKey(Part.REJECTIONS, from.group(), message.id()), true);
             new TableScan<>(tx.sourceOf(outbox.rejections))
                     .prefix(Part.REJECTIONS, from.group())
                     .keys()
@@ -174,7 +174,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     }
 
     private Sender senderOf(Channel from) {
-        return tx.get(formatOf(from).senders, new Key(Part.SENDERS, from.group(), 0))
+        return tx.get(formatOf(from).senders, new RowKey(Part.SENDERS, from.group(), 0))
                 .orElse(new Sender(0, 0));
     }
 
@@ -200,7 +200,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
                                     new Head(Math.max(known.sent(), id), Math.min(known.acknowledged(), id - 1)));
                     bytes[0] += sizeOf(it.getValue());
                 });
-        heads.forEach((group, head) -> put(outbox.heads, new Key(Part.HEADS, group, 0), head));
+        heads.forEach((group, head) -> put(outbox.heads, new RowKey(Part.HEADS, group, 0), head));
         put(outbox.bytes, BYTES, bytes[0]);
     }
 

@@ -36,7 +36,7 @@ public record WatchLimits(
     }
 
     /** The size above which an unfragmented response counts as large: 4 MiB on a node. */
-    long largeResponseBytes() {
+    public long largeResponseBytes() {
         return 4 * batchBytes;
     }
 
