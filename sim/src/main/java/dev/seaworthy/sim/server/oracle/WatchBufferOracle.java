@@ -70,7 +70,8 @@ public final class WatchBufferOracle {
         if (credit <= 1) {
             long bytes =
                     reply.events().stream().mapToLong(it -> it.key().length).sum();
-            unread.put(stream, Math.min(bytes, limits.bulkBytesMax()));
+            // Two batches may exceed the bound: a large response, and one outside the reserves.
+            unread.put(stream, Math.min(bytes, limits.bytesMax() / 2));
         }
     }
 
