@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.typed.runtime.CallObserver;
+import dev.seaworthy.typed.runtime.Execution;
+import dev.seaworthy.typed.runtime.MemoryMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -143,6 +146,28 @@ class IndexTest {
         step();
 
         assertTrue(this.<Boolean>call(tx -> tx.isReady(BY_CITY)));
+    }
+
+    @Test
+    void fillIsReportedWhenItBeginsAndEnds() throws Exception {
+        List<String> reports = new ArrayList<>();
+        driver.hasOutcomes = true;
+        driver.machine = new MemoryMachine(serviceWith(BY_CITY).definition(), new CallObserver() {
+            @Override
+            public void onAnswered(Execution execution, Execution.Result result) {}
+
+            @Override
+            public void onIndexChanged(String name, boolean isReady) {
+                reports.add(name + " " + isReady);
+            }
+        });
+        command(tx -> LongStream.range(0, 2_500).forEach(id -> tx.put(USERS, id, new User("Oslo", 0))));
+        Sandbox.assertFails("all members have version 2", () -> command(tx -> tx.find(BY_CITY, "Oslo")));
+        driver.clusterVersion = 2;
+        command(tx -> {});
+
+        assertEquals(List.of(1, 1, 1, 0), List.of(step(), step(), step(), step()));
+        assertEquals(List.of("users.byCity false", "users.byCity true"), reports);
     }
 
     @Test

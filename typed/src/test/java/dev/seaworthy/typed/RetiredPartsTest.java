@@ -96,7 +96,9 @@ class RetiredPartsTest {
                         .save(new Two.Contact("bob"))
                         .orElseThrow()
                         .name());
-        assertFails("unknown command printCoupons", driver.client(One.class)::printCoupons);
+        assertFails(
+                "printCoupons was refused: the service has retired this command",
+                driver.client(One.class)::printCoupons);
         deploy(OLD);
 
         assertEquals(

@@ -37,6 +37,9 @@ public final class OutboxRelay implements OutboxListener {
         void deliver(Message message) throws Exception;
     }
 
+    /** @param at the pass before the step that has failed */
+    private record Failure(Delivery at, Throwable cause) {}
+
     private final long groupId;
     private final LongFunction<StateMachineHandle> groups;
     private final Map<String, Destination> destinations;
@@ -111,7 +114,7 @@ public final class OutboxRelay implements OutboxListener {
     }
 
     /** @param earlier the first failure of this pass; null if there was none */
-    private void step(Delivery delivery, Throwable earlier) {
+    private void step(Delivery delivery, Failure earlier) {
         if (delivery.phase() == Delivery.Phase.DONE) {
             end(delivery.channel(), earlier);
         } else if (!leads && delivery.phase() == Delivery.Phase.DELIVER) {
@@ -128,7 +131,7 @@ public final class OutboxRelay implements OutboxListener {
                                 && isDeleted(delivery.target(), failure)) {
                             step(delivery.after(false), earlier);
                         } else {
-                            step(delivery.abandoned(), earlier == null ? failure : earlier);
+                            step(delivery.abandoned(), earlier == null ? new Failure(delivery, failure) : earlier);
                         }
                     });
         }
@@ -142,7 +145,7 @@ public final class OutboxRelay implements OutboxListener {
                         .contains(new GroupOutcome.Refused(group, GroupOutcome.Cause.GROUP_DELETED).sentence());
     }
 
-    private void end(Channel channel, Throwable failure) {
+    private void end(Channel channel, Failure failure) {
         long millis = 0;
         if (failure == null) {
             backoffMillis.remove(channel);
@@ -151,9 +154,13 @@ public final class OutboxRelay implements OutboxListener {
                     channel, BACKOFF_MILLIS_MIN, (last, first) -> Math.min(2 * last, BACKOFF_MILLIS_MAX));
             log(
                     "the outbox " + channel.outbox(),
-                    "could not deliver" + (channel.group() == 0 ? "" : " to group " + channel.group()),
+                    "could not deliver"
+                            + (failure.at().phase() == Delivery.Phase.DELIVER
+                                    ? " the message " + failure.at().message().uuid()
+                                    : "")
+                            + (channel.group() == 0 ? "" : " to group " + channel.group()),
                     millis,
-                    failure);
+                    failure.cause());
         }
         after(millis, () -> {
             busy.remove(channel);

@@ -38,6 +38,26 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
         return progress == null ? firstRow(index.table.prefix, tx) == null : Arrays.equals(progress, READY);
     }
 
+    /** Reports the fills that an outcome has begun or completed. */
+    static void report(CallOutcome outcome, CallObserver observer) {
+        String prefix = FILL.name() + " ";
+        for (Effect effect : outcome.effects()) {
+            if (effect instanceof Effect.Schedule next
+                    && next.timerId().startsWith(prefix)
+                    && !next.timerId().equals(outcome.timerId())) {
+                observer.onIndexChanged(next.timerId().substring(prefix.length()), false);
+            }
+        }
+        if (outcome.timerId() != null && outcome.timerId().startsWith(prefix)) {
+            String name = outcome.timerId().substring(prefix.length());
+            byte[] key = TableFormat.TASKS.encodeKey(name);
+            if (outcome.changes().stream()
+                    .anyMatch(it -> Arrays.equals(it.key(), key) && Arrays.equals(it.value(), READY))) {
+                observer.onIndexChanged(name, true);
+            }
+        }
+    }
+
     private static Map.Entry<byte[], byte[]> firstRow(byte[] prefix, OpenTransaction tx) {
         return tx.guard.control.next(tx.rows().scan(prefix, Rows.endOf(prefix), false));
     }

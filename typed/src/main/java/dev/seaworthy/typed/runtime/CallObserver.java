@@ -10,6 +10,12 @@ public interface CallObserver {
     /** The rules have returned, thrown a declared exception, or exceeded a limit. */
     void onAnswered(Execution execution, Execution.Result result);
 
+    /** An applied outcome has begun or ended the filling of an index. */
+    default void onIndexChanged(String name, boolean isReady) {
+        System.getLogger(CallObserver.class.getName())
+                .log(System.Logger.Level.INFO, "the index " + name + (isReady ? " is ready" : " is being filled"));
+    }
+
     /**
      * A call has failed, or a timer was rejected.
      *

@@ -94,6 +94,9 @@ final class ContainedCall {
                 throw e;
             }
             // That is the caller's mistake.
+            if (definition.retiredCommands.contains(Decoder.firstStringOf(request))) {
+                return refusal(state, "the service has retired this command: upgrade the client");
+            }
             return refusal(
                     state, e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
         }

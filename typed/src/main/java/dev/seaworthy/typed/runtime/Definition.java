@@ -14,6 +14,7 @@ import dev.seaworthy.typed.store.Rows;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class Definition {
     /** By the retired tables, indexes and outboxes, under the names with which their rows are stored, the versions. */
     final Map<String, Integer> retiredRows = new TreeMap<>();
 
+    final Set<String> retiredCommands = new HashSet<>();
     final RuntimeOptions options;
     final StuckCalls stuckCalls = new StuckCalls();
     final ConcurrencyLimit concurrency = new ConcurrencyLimit();
@@ -98,7 +100,9 @@ public final class Definition {
                     part.name() + " is retired, but still declared or retired twice: remove one");
         }
         schema.root(part.name(), 1).retire(part.since(), "");
-        if (name.group("table") != null) {
+        if (part.name().startsWith("command ")) {
+            retiredCommands.add(part.name().substring("command ".length()));
+        } else if (name.group("table") != null) {
             retiredRows.put(name.group("table"), part.since());
         } else if (name.group("index") != null) {
             retiredRows.put("#" + name.group("index"), part.since());

@@ -105,6 +105,9 @@ final class Dispatcher {
             }
         }
         outcome.effects().forEach(it -> it.applyTo(context));
+        if (!definition.indexes.isEmpty()) {
+            BackgroundTasks.report(outcome, observer);
+        }
         return Reply.withPosition(next.position(), outcome.reply());
     }
 

@@ -137,8 +137,10 @@ final class OpenTransaction implements Transaction {
         boolean isReady = isReady(index);
         IndexFormat<I, K, V> format = definition.formatOf(index);
         if (!isReady) {
-            throw temporary(
-                    new RejectedException("the index " + format.name + " is not ready: try again when it is filled"));
+            throw temporary(new RejectedException("the index " + format.name + " is not ready: try again when "
+                    + (index.since() > version
+                            ? "all members have version " + index.since() + ", and it is filled"
+                            : "it is filled")));
         }
         return new OpenIndex<>(format, this);
     }

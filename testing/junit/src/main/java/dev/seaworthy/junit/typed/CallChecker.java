@@ -68,6 +68,9 @@ final class CallChecker implements CallObserver {
                 thrown);
     }
 
+    @Override
+    public void onIndexChanged(String name, boolean isReady) {}
+
     /** Production contains these failures, but the test must still find them. */
     @Override
     public void onFailed(Invocation call, CallFailure failure, boolean isAnswered) {

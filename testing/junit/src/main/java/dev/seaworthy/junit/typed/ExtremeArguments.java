@@ -158,7 +158,10 @@ final class ExtremeArguments {
                         shorten(CallFormatter.format(original.call()) + " needs more than " + CallBudget.LIMITS + " if "
                                 + extremes.place() + (values.size() == 1 ? " is " : " approaches ")
                                 + CallFormatter.value(values.get(values.size() - 1))
-                                + ": other calls would have to wait. Reject such a value with RejectedException"));
+                                + ": other calls would have to wait. Reject such a value with RejectedException"
+                                + (values.size() == 1
+                                        ? ""
+                                        : ", or lower your limit, because a far smaller value may suffice")));
             }
         }
     }
