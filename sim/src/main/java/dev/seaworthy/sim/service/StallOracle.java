@@ -20,8 +20,9 @@ public final class StallOracle {
     private long appliedNanos;
     private long waitingNanos = Long.MAX_VALUE;
 
-    /** Creates the oracle of one replica in one process. */
-    public StallOracle(int node, long timeoutNanos, ViolationSink sink) {
+    /** Creates the oracle of one replica in one process, which starts at this time of its clock. */
+    public StallOracle(int node, long timeoutNanos, long startNanos, ViolationSink sink) {
+        appliedNanos = startNanos;
         this.node = node;
         this.timeoutNanos = timeoutNanos;
         this.sink = sink;
@@ -42,7 +43,8 @@ public final class StallOracle {
      * @param isDamaged whether it has lost its state to a damaged block, so that it lacks all that is committed
      */
     public void onTurnEnded(Replica replica, long nowNanos, long committedIndex, boolean isDamaged) {
-        appliedNanos = replica.appliedIndex() == appliedIndex ? appliedNanos : nowNanos;
+        // A replica with a damaged database lacks its state from its start on, and not only from its first turn.
+        appliedNanos = appliedIndex < 0 || replica.appliedIndex() == appliedIndex ? appliedNanos : nowNanos;
         appliedIndex = replica.appliedIndex();
         // A replica with a step to do asks for another turn at once.
         boolean waits = appliedIndex < Math.max(leaderCommit, replica.core().commitIndex())
