@@ -112,7 +112,7 @@ class CallContextTest {
     @Test
     void failingTracerAffectsNoCall() {
         CallTracer broken = (side, method, headers) -> failure -> {
-            throw new IllegalStateException("a test of the tracer");
+            throw new NoSuchMethodError("a test of the tracer");
         };
         assertEquals(
                 1,

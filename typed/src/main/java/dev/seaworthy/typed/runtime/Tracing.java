@@ -27,17 +27,17 @@ public final class Tracing {
             return failure -> {
                 try {
                     span.end(failure);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | LinkageError | AssertionError e) {
                     log(e);
                 }
             };
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError | AssertionError e) {
             log(e);
             return failure -> {};
         }
     }
 
-    private void log(RuntimeException e) {
+    private void log(Throwable e) {
         System.getLogger(Tracing.class.getName())
                 .log(
                         hasFailed.getAndSet(true) ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,

@@ -107,7 +107,7 @@ class ServiceTestTest {
 
         assertTrue(assertThrows(CallFailedException.class, () -> add("key", 6))
                 .getMessage()
-                .contains("another call"));
+                .contains("an earlier call"));
         assertEquals(5, test.service().add(0));
     }
 
