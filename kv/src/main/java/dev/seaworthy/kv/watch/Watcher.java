@@ -99,16 +99,11 @@ public final class Watcher {
         return behind;
     }
 
-    /** Puts back the events from a revision on, which must just have been taken from the history. */
-    public void rewind(long revision) {
-        behind = true;
-        next = revision;
-    }
-
     /** Puts back all events that have just been taken, from the history or else from the buffer. */
     public void putBack(List<Event> events, boolean fromHistory) {
         if (fromHistory) {
-            rewind(events.get(0).revision());
+            behind = true;
+            next = events.get(0).revision();
             return;
         }
         for (int i = events.size() - 1; i >= 0; i--) {

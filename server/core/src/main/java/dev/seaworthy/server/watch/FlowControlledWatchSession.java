@@ -231,13 +231,15 @@ final class FlowControlledWatchSession {
         List<Event> events = store.watchers().pollEvents(watch.watcher, inFragments ? 1 : budget.batchBytes());
         long largeBytes = limits.largeResponseBytes();
         long bytes = EventFragmenter.size(events, watch.options.previous(), largeBytes);
-        if (!events.isEmpty() && !isAdmitted(watch, bytes)) {
+        // Fragments need not wait for the pool of large responses, which a slow client may hold for minutes.
+        boolean admitsEach = watch.options.fragments() && bytes > largeBytes;
+        if (!events.isEmpty() && !admitsEach && !budget.admits(this, bytes)) {
             watch.watcher.putBack(events, fromHistory);
             ready.addFirst(watch);
             return false;
         }
         if (watch.options.fragments()) {
-            sendFragments(watch, events, fromHistory);
+            return sendFragments(watch, events, fromHistory, admitsEach);
         } else if (bytes > largeBytes) {
             sendLarge(watch, events);
             return true;
@@ -248,27 +250,27 @@ final class FlowControlledWatchSession {
         return true;
     }
 
-    /** Fragments need not wait for the pool of large responses, which a slow client may hold for minutes. */
-    private boolean isAdmitted(ActiveWatch watch, long bytes) {
-        long largeBytes = limits.largeResponseBytes();
-        return budget.admits(this, bytes)
-                || bytes > largeBytes && watch.options.fragments() && budget.admits(this, largeBytes);
-    }
-
-    private void sendFragments(ActiveWatch watch, List<Event> events, boolean fromHistory) {
+    /** Returns false if a fragment has to wait for the budget. */
+    private boolean sendFragments(ActiveWatch watch, List<Event> events, boolean fromHistory, boolean admitsEach) {
         int start = sentOfRevision;
         sentOfRevision = 0;
         while (start < events.size()) {
             int end = EventFragmenter.endOfPart(events, start, watch.options.previous(), limits.fragmentBytes());
-            inFragments = end < events.size();
-            send(watch, reply(watch, events.subList(start, end)));
-            if (inFragments && fromHistory && !stream.hasCredit()) {
-                watch.watcher.rewind(events.get(end).revision());
-                sentOfRevision = EventFragmenter.offsetInRevision(events, end);
-                return;
+            List<Event> fragment = events.subList(start, end);
+            long bytes = EventFragmenter.size(fragment, watch.options.previous(), Long.MAX_VALUE);
+            boolean lacksCredit = (fromHistory || admitsEach) && !stream.hasCredit();
+            if (lacksCredit || admitsEach && !budget.admits(this, bytes)) {
+                sentOfRevision = EventFragmenter.offsetInRevision(events, start);
+                watch.watcher.putBack(events.subList(start - sentOfRevision, events.size()), fromHistory);
+                ready.addFirst(watch);
+                return lacksCredit;
             }
+            inFragments = end < events.size();
+            send(watch, reply(watch, fragment), bytes);
             start = end;
         }
+        requeue(watch);
+        return true;
     }
 
     private void sendLarge(ActiveWatch watch, List<Event> events) {
@@ -288,10 +290,6 @@ final class FlowControlledWatchSession {
         return new WatchReply.Events(watch.id, store.revision(), events, watch.options.previous(), inFragments);
     }
 
-    private void send(ActiveWatch watch, WatchReply.Events reply) {
-        send(watch, reply, EventFragmenter.size(reply.events(), reply.previous(), Long.MAX_VALUE));
-    }
-
     private void send(ActiveWatch watch, WatchReply.Events reply, long bytes) {
         watch.sentEvents = true;
         sentBytes += bytes;
@@ -300,9 +298,7 @@ final class FlowControlledWatchSession {
     }
 
     private void requeue(ActiveWatch watch) {
-        if (inFragments) {
-            ready.addFirst(watch);
-        } else if (watch.watcher.hasMore()) {
+        if (watch.watcher.hasMore()) {
             ready.add(watch);
         }
     }

@@ -7,6 +7,7 @@ import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.StoreLimits;
+import dev.seaworthy.kv.watch.WatcherRegistry;
 import dev.seaworthy.server.watch.WatchFixture.Client;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Revision 32 deletes the keys k10 to k39, which exceeds all bounds of the fixture. */
 class LargeRevisionTest {
-    private final WatchFixture member = new WatchFixture(new KvStateMachine(new StoreLimits(1 << 20, 1, 4, 5)));
+    private WatchFixture member = new WatchFixture(new KvStateMachine(new StoreLimits(1 << 20, 1, 4, 5)));
 
     @BeforeEach
     void fill() {
@@ -66,6 +67,23 @@ class LargeRevisionTest {
         Client client = watching("k", true);
         deleteAll();
         assertEquals(List.of(deleted(10, 12) + " ..."), client.take());
+    }
+
+    @Test
+    void stalledWatcherHoldsOnlyOneFragmentOfABufferedRevision() {
+        WatchLimits limits = new WatchLimits(500, 200, 2, new WatcherRegistry.Buffer(100, 1 << 20), 1000, 50);
+        member = new WatchFixture(new KvStateMachine(), limits, new WatchBufferLimits(2000, 100, List.of()));
+        fill();
+        watching("k", false);
+        Client stalled = watching("k", true);
+        Client reader = watching("k2", false);
+        deleteAll();
+        assertEquals(List.of(deleted(20, 30)), reader.take());
+        for (int i = 10; i < 38; i += 2) {
+            assertEquals(List.of(deleted(i, i + 2) + " ..."), stalled.take());
+            stalled.grant(1);
+        }
+        assertEquals(List.of(deleted(38, 40)), stalled.take());
     }
 
     @Test

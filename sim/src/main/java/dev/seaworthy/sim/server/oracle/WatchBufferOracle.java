@@ -70,8 +70,7 @@ public final class WatchBufferOracle {
         if (credit <= 1) {
             long bytes =
                     reply.events().stream().mapToLong(it -> it.key().length).sum();
-            // Two batches may exceed the bound: a large response, and one outside the reserves.
-            unread.put(stream, Math.min(bytes, limits.bytesMax() / 2));
+            unread.put(stream, Math.min(bytes, limits.bulkBytesMax()));
         }
     }
 
