@@ -9,5 +9,6 @@ open module dev.seaworthy.typed {
     exports dev.seaworthy.typed.codec;
     exports dev.seaworthy.typed.outbox;
     exports dev.seaworthy.typed.runtime;
+    exports dev.seaworthy.typed.schema;
     exports dev.seaworthy.typed.store;
 }

@@ -9,6 +9,7 @@ import dev.seaworthy.typed.runtime.MemoryMachine;
 import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -144,6 +145,15 @@ public final class Service<S> {
      */
     public Service<S> withTracer(CallTracer tracer) {
         return new Service<>(type, definition.with(definition.options().withTracer(tracer)), budget);
+    }
+
+    /**
+     * The same service with tables that operators may read or correct without its methods; by default they may not.
+     * Where a cluster has neither users nor administrators, that applies to every client.
+     */
+    public Service<S> withTableAccess(TableAccess access) {
+        Objects.requireNonNull(access, "access");
+        return new Service<>(type, definition.with(definition.options().withTableAccess(access)), budget);
     }
 
     Definition definition() {

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.evaluation.EvaluationJob;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.EvaluationProbe;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ProposalInterceptor;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -77,10 +78,10 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
         }
         AuthenticatedRequest request = AuthenticatedRequest.decode(prefix.remove(proposed));
         QueuedCall call = new QueuedCall(
-                request.caller().isEmpty() ? proposed : prefix.add(request.bytes()),
+                request.sender().equals(Principal.ANONYMOUS) ? proposed : prefix.add(request.bytes()),
                 ApplicationCommand.decode(request.bytes()),
                 listener);
-        call.caller = request.caller();
+        call.sender = request.sender();
         if (call.execute == null && !(call.command instanceof ApplicationCommand.FireTimers)) {
             return false;
         }
@@ -265,7 +266,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 host.probe(EvaluationProbe.DUPLICATE_NOT_EVALUATED);
                 return null;
             }
-            byte[] request = new AuthenticatedRequest(call.caller, call.execute.command()).encode();
+            byte[] request = new AuthenticatedRequest(call.sender, call.execute.command()).encode();
             return new Evaluator.Call(request, null, nextSeed(), call.timedOut);
         }
 

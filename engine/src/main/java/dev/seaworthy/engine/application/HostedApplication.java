@@ -5,6 +5,7 @@ import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.RetainedAnswers;
@@ -41,9 +42,9 @@ public interface HostedApplication extends StateMachine, DigestSource.Provider {
     /** Null if every replica must run every command. An installed snapshot may replace it. */
     Evaluator evaluator();
 
-    /** Adds the sender's name to a query, or to an encoded command of a session, if an evaluator will read it. */
-    default byte[] authenticate(String caller, byte[] request) {
-        return evaluator() == null ? request : new AuthenticatedRequest(caller, request).encode();
+    /** Adds the sender to a query, or to an encoded command of a session, if an evaluator will read it. */
+    default byte[] authenticate(Principal sender, byte[] request) {
+        return evaluator() == null ? request : new AuthenticatedRequest(sender, request).encode();
     }
 
     /** Whether the leader should fire the {@link Evaluator#UPGRADE_TIMER}. */

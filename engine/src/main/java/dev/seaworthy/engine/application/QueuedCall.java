@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.session.SessionCommand;
 
@@ -13,8 +14,7 @@ final class QueuedCall {
     final ApplicationCommand command;
     final ProposalOutcome.Listener listener;
 
-    /** The authenticated sender; empty if there is none. */
-    String caller = "";
+    Principal sender = Principal.ANONYMOUS;
 
     /** Null unless it is a client's command. */
     final SessionCommand.Execute execute;

@@ -47,7 +47,8 @@ final class TimerScheduler implements ReplicaExtension {
 
     @Override
     public long nextDeadlineNanos() {
-        if (proposing || !host.isReadyLeader()) {
+        Evaluator evaluator = application.evaluator();
+        if (proposing || !host.isReadyLeader() || evaluator != null && evaluator.isSuspended()) {
             return Long.MAX_VALUE;
         }
         TimerTable.Timer first = application.awaitsCall()

@@ -46,7 +46,7 @@ public final class EvaluationJob {
         this.host = host;
         this.ports = ports;
         this.listener = listener;
-        batch = evaluator.begin(basis, ports.failures());
+        batch = evaluator.begin(basis, ports.listener());
         watchdog = new CallWatchdog(host, evaluator.timeoutNanos());
     }
 

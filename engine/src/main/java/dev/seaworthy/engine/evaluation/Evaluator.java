@@ -2,7 +2,6 @@ package dev.seaworthy.engine.evaluation;
 
 import dev.seaworthy.engine.session.StateDigest;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Computes what calls do, without changing the state. Called on the replica's thread, and must not block; the work is
@@ -33,18 +32,24 @@ public interface Evaluator {
         return 0;
     }
 
+    /** Whether an operator has suspended the timers in the applied state. Thread-safe. */
+    default boolean isSuspended() {
+        return false;
+    }
+
+    /** Those of the applied state. Thread-safe. */
+    default StateStatistics statistics() {
+        return StateStatistics.NONE;
+    }
+
     /** For how long a call may run without {@linkplain Task#progress progress}. */
     long timeoutNanos();
 
-    /**
-     * Prepares to evaluate calls on the applied state.
-     *
-     * @param failures is called on any thread
-     */
-    Batch begin(Basis basis, Consumer<CallFailure> failures);
+    /** Prepares to evaluate calls on the applied state. */
+    Batch begin(Basis basis, EvaluationListener listener);
 
     /** Prepares to answer a query, which is an encoded {@link AuthenticatedRequest}, from the applied state. */
-    Query prepare(byte[] query, Consumer<CallFailure> failures);
+    Query prepare(byte[] query, EvaluationListener listener);
 
     /**
      * What the calls of a batch know of their leader.
@@ -88,7 +93,7 @@ public interface Evaluator {
         /** Reads the applied state, and adds those of these outcomes that it lacks. Called first. */
         void open(List<Pending> pending);
 
-        /** Returns the outcome of a call, also of a failed one; null for a timer that another outcome has changed. */
+        /** Returns the outcome of a call, also of a failed one; null for a timer that is changed or suspended. */
         byte[] evaluate(Call call);
 
         /** Releases the state. Called last, also after an exception. */

@@ -149,7 +149,7 @@ public final class QueryQueue {
         Running(Waiting query) {
             this.query = query;
             Evaluator evaluator = source.evaluator();
-            task = evaluator == null ? null : evaluator.prepare(query.bytes(), ports.failures());
+            task = evaluator == null ? null : evaluator.prepare(query.bytes(), ports.listener());
             watchdog =
                     evaluator == null || source.hasCommands() ? null : new CallWatchdog(host, evaluator.timeoutNanos());
         }

@@ -42,6 +42,7 @@ final class CoreRuntime implements AutoCloseable {
     private final WatchDispatcher watches;
     private final RelayChannels relays;
     private final EvaluationRuntime evaluation;
+    private final boolean isTyped;
 
     /** What the runtime shares with the rest of its member. */
     record Environment(
@@ -62,6 +63,7 @@ final class CoreRuntime implements AutoCloseable {
         MemberAddresses addresses = member.addresses();
         long clusterId = member.identity().clusterId();
         machine = new CompositeStateMachine(addresses::onConfiguration, application);
+        isTyped = machine.hasApplication() && machine.application().evaluator() != null;
         StoreView empty = machine.store().view();
         WatchLimits watchLimits = WatchLimits.of(
                 tuning.api().maxRequestBytes(),
@@ -124,6 +126,11 @@ final class CoreRuntime implements AutoCloseable {
                 .service(channel)
                 .announcing(core.capabilities() & ~withheld)
                 .requiring(core::requiredCapabilities);
+    }
+
+    /** Whether the user's state machine is a typed service. */
+    boolean isTyped() {
+        return isTyped;
     }
 
     CoreCalls calls() {

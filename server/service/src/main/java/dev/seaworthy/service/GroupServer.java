@@ -5,6 +5,7 @@ import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
@@ -35,6 +36,7 @@ import dev.seaworthy.service.grpc.MalformedRequestHandler;
 import dev.seaworthy.service.grpc.UnimplementedMethods;
 import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.http.MessageLimits;
+import dev.seaworthy.service.http.ServiceGateway;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.ConnectionLimit;
@@ -42,6 +44,7 @@ import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.HostMetrics;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.OpsPages;
+import dev.seaworthy.service.ops.ServiceMeters;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.BindableService;
@@ -60,6 +63,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -77,6 +81,7 @@ public final class GroupServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
 
     private static final long DRAIN_MILLIS = 1_000;
+    private static final long SCRAPE_MILLIS = 500;
 
     private final ServerSettings settings;
     private final ServerThreads threads;
@@ -148,8 +153,10 @@ public final class GroupServer implements AutoCloseable {
             HostBackups backups = new HostBackups(settings.directory, space);
             backups.deletePartialUpload();
             restorer = new GroupRestorer(calls, backups, space, wanted.inMemory, databases);
-            listen(wanted, address, tls, backups);
+            ServiceMeters.addGauges(meters, this::evaluators);
             client = connect(wanted, tls);
+            resources.add(() -> InProcessClient.shutdown(client));
+            listen(wanted, address, tls, backups);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             listenerThread.close();
@@ -217,14 +224,29 @@ public final class GroupServer implements AutoCloseable {
                 metrics);
     }
 
+    /** Empty if the host's thread does not answer at once, because a scrape must not wait for it. */
+    private List<Evaluator> evaluators() {
+        CompletableFuture<List<Evaluator>> all = new CompletableFuture<>();
+        boolean unused = host.onHostThread(it -> all.complete(running.evaluators()));
+        return all.completeOnTimeout(List.of(), SCRAPE_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
     private void listen(GroupServerBuilder wanted, HostPort address, Optional<ClientTls> tls, HostBackups files)
             throws IOException {
         ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
+        CallerNames callers = new CallerNames(wanted.administrators);
+        ServiceGateway.Backend typed = new ServiceGateway.Backend(
+                (connection, headers) -> CompletableFuture.completedFuture(CallerNames.of(connection)),
+                group -> group.orElse(0) > 0 ? client.group(group.getAsLong()) : null);
         HttpGateway http = new HttpGateway(
-                pages, List.of(backups), List.of(), MessageLimits.forRequests(settings.requestBytesMax, 0));
+                pages,
+                List.of(backups),
+                List.of(callers),
+                MessageLimits.forRequests(settings.requestBytesMax, 0),
+                typed);
         ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), meters);
-        CallerNames callers = new CallerNames();
         Server server = GrpcEndpoints.listen(address, tls, settings.plaintextAnywhere, threads.clients(), limit, http)
                 .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())

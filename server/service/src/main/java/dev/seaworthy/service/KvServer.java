@@ -16,6 +16,7 @@ import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.call.LoopWatchdog;
 import dev.seaworthy.service.grpc.GrpcServices;
 import dev.seaworthy.service.grpc.HealthTracker;
+import dev.seaworthy.service.http.ServiceGateway;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.MonitoredMember;
@@ -161,7 +162,8 @@ public final class KvServer implements AutoCloseable {
                 resources.add(inProcessChannel::shutdownNow);
             }
             if (setup.has(ServerSetup.Feature.CLIENT_PORT)) {
-                services.listen(listeners, ops);
+                services.listen(
+                        listeners, ops, core.isTyped() ? startGateway(member, services) : ServiceGateway.Backend.NONE);
             }
 
             CompletableFuture<Void> unused = node.status()
@@ -185,6 +187,14 @@ public final class KvServer implements AutoCloseable {
                 .thenRunAsync(
                         () -> dismissClients(options.requestTimeout()),
                         work -> new Thread(work, "seaworthy-removed-" + self).start());
+    }
+
+    private ServiceGateway.Backend startGateway(CoreRuntime.Environment member, MemberServices services)
+            throws IOException {
+        GatewayClient client = new GatewayClient(
+                nodeId(), services.serveInProcess(listeners), member.options().requestTimeout());
+        resources.add(client::close);
+        return client.backend();
     }
 
     private void watchLoop(long tickNanos) {

@@ -13,6 +13,7 @@ import dev.seaworthy.service.grpc.MalformedRequestHandler;
 import dev.seaworthy.service.grpc.UnimplementedMethods;
 import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.http.MessageLimits;
+import dev.seaworthy.service.http.ServiceGateway;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
@@ -87,7 +88,7 @@ final class MemberServices {
     }
 
     /** Starts a server at each address for clients. */
-    void listen(ClientListeners listeners, PageProvider pages) throws IOException {
+    void listen(ClientListeners listeners, PageProvider pages, ServiceGateway.Backend typed) throws IOException {
         ServiceOptions options = member.options();
         ServiceTuning tuning = member.tuning();
         HttpGateway http = new HttpGateway(
@@ -97,7 +98,8 @@ final class MemberServices {
                         .toList(),
                 List.of(calls),
                 MessageLimits.forRequests(
-                        tuning.api().maxRequestBytes(), tuning.api().maxTxnOps()));
+                        tuning.api().maxRequestBytes(), tuning.api().maxTxnOps()),
+                typed);
         ConnectionLimit limit = ConnectionLimit.of(tuning.clientLimits().maxConnections(), member.meters());
         ServerStreamTracer.Factory traffic = member.meters().clientTraffic();
         MalformedRequestHandler unreadable = new MalformedRequestHandler();

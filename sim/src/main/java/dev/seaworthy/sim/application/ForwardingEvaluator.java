@@ -1,10 +1,10 @@
 package dev.seaworthy.sim.application;
 
-import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.typed.Query;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -22,7 +22,7 @@ public class ForwardingEvaluator implements Evaluator {
                 ? null
                 : new ForwardingEvaluator(inner) {
                     @Override
-                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                    public Query prepare(byte[] query, EvaluationListener failures) {
                         return wrapper.apply(() -> inner.prepare(query, failures));
                     }
                 };
@@ -88,6 +88,11 @@ public class ForwardingEvaluator implements Evaluator {
     }
 
     @Override
+    public boolean isSuspended() {
+        return inner.isSuspended();
+    }
+
+    @Override
     public long schemaIndex() {
         return inner.schemaIndex();
     }
@@ -98,12 +103,12 @@ public class ForwardingEvaluator implements Evaluator {
     }
 
     @Override
-    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+    public Batch begin(Basis basis, EvaluationListener failures) {
         return inner.begin(basis, failures);
     }
 
     @Override
-    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+    public Query prepare(byte[] query, EvaluationListener failures) {
         return inner.prepare(query, failures);
     }
 

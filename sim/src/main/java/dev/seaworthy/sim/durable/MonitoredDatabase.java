@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.Database;
-import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.sim.application.Callback;
@@ -14,12 +14,12 @@ import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.service.DamageOracle.Access;
+import dev.seaworthy.typed.Query;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** One instance on a node, which is compared with the reference at every call. Not thread safe. */
 final class MonitoredDatabase extends RecordedDatabase {
@@ -218,7 +218,7 @@ final class MonitoredDatabase extends RecordedDatabase {
                 ? null
                 : new ForwardingEvaluator(inner) {
                     @Override
-                    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+                    public Batch begin(Basis basis, EvaluationListener failures) {
                         Batch begun = inner.begin(basis, failures);
                         return new ForwardingBatch(() -> begun) {
                             @Override
@@ -230,7 +230,7 @@ final class MonitoredDatabase extends RecordedDatabase {
                     }
 
                     @Override
-                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                    public Query prepare(byte[] query, EvaluationListener failures) {
                         node.host.onCalled(Callback.QUERY);
                         Query prepared = inner.prepare(query, failures);
                         return ForwardingEvaluator.before(() -> node.onAccess(directory, Access.QUERY), prepared);

@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.typed;
 
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
@@ -14,7 +14,6 @@ import dev.seaworthy.typed.runtime.MemoryMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Consumer;
 
 /**
  * Production's state machine of a service, in which a call can hang, or that lacks outcomes as release 0.5.0 did. Not
@@ -36,7 +35,7 @@ record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
         }
 
         @Override
-        public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+        public Batch begin(Basis basis, EvaluationListener failures) {
             Batch batch = super.begin(basis, failures);
             return new ForwardingBatch(() -> batch) {
                 @Override
@@ -44,7 +43,7 @@ record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
                     if (call.request() != null
                             && !call.timedOut()
                             && new String(call.request(), StandardCharsets.UTF_8).contains(HANGING)) {
-                        failures.accept(SimEvaluation.HANG);
+                        failures.onFailure(SimEvaluation.HANG);
                         throw new IllegalStateException("a call that hangs has not timed out");
                     }
                     return super.evaluate(call);

@@ -1,20 +1,20 @@
 package dev.seaworthy.sim.typed;
 
 import dev.seaworthy.engine.entry.Encodable;
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.application.ForwardingEvaluator;
 import dev.seaworthy.sim.durable.Journal;
+import dev.seaworthy.typed.Query;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -65,12 +65,12 @@ final class ServiceOnDisk implements DurableStateMachine, EvaluatingHandler {
                 ? null
                 : new ForwardingEvaluator(inner) {
                     @Override
-                    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+                    public Batch begin(Basis basis, EvaluationListener failures) {
                         return new ForwardingBatch(() -> inner.begin(basis, failures));
                     }
 
                     @Override
-                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                    public Query prepare(byte[] query, EvaluationListener failures) {
                         return queryOf(() -> inner.prepare(query, failures).answer());
                     }
                 };

@@ -77,6 +77,8 @@ public final class Codecs {
             return new CollectionCodec(type, arguments.get(0), type == Map.class ? arguments.get(1) : null);
         } else if (type == Optional.class && !(arguments.get(0) instanceof OptionalCodec)) {
             return new OptionalCodec(arguments.get(0));
+        } else if (type == Json.class) {
+            return Json.CODEC;
         } else if (type.isEnum()) {
             return ofEnum(type);
         } else if (RecordType.isRecord(type)) {

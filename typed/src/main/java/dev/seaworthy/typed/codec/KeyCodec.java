@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -42,6 +43,13 @@ public record KeyCodec(
 
     private static <T> KeyCodec scalar(Class<T> type, BiConsumer<KeyBuffer, T> writer, Function<KeyBuffer, ?> reader) {
         return new KeyCodec(type, (out, it) -> writer.accept(out, type.cast(it)), reader, Map.of());
+    }
+
+    /** The codec of the type with this simple name. */
+    public static Optional<KeyCodec> ofScalar(String name) {
+        return SCALARS.stream()
+                .filter(it -> it.type.getSimpleName().equals(name))
+                .findFirst();
     }
 
     /** @throws IllegalArgumentException if the type cannot be a key */

@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.codec;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -123,6 +124,34 @@ public final class Schema {
 
     public boolean has(String path) {
         return items.containsKey(path);
+    }
+
+    /** The type at a path, as its line has it. */
+    public String typeOf(String path) {
+        return items.get(path).type();
+    }
+
+    /** The version that has added a path. */
+    public int sinceOf(String path) {
+        return items.get(path).since();
+    }
+
+    /** The names of the parts of a path that are not retired, in their order. */
+    public List<String> childrenOf(String path) {
+        return namesAfter(path + ".", 0);
+    }
+
+    /** The same for the roots of one kind, such as {@code table}. */
+    public List<String> namesOf(String kind) {
+        return namesAfter(kind + " ", kind.equals("index") ? 1 : 0);
+    }
+
+    private List<String> namesAfter(String prefix, int dots) {
+        return items.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
+                .filter(it -> !it.getValue().isRetired())
+                .map(it -> it.getKey().substring(prefix.length()))
+                .filter(name -> name.chars().filter(it -> it == '.').count() == dots)
+                .toList();
     }
 
     /** The last version that has retired a part; 0 if none has. */

@@ -33,9 +33,13 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
             Contract.of(BackgroundTimers.class).methods().get("$deleteRows");
 
     static boolean isReady(IndexFormat<?, ?, ?> index, OpenTransaction tx) {
-        byte[] progress = tx.read(TableFormat.TASKS.encodeKey(index.name));
+        return isReady(index.name, index.table.prefix, tx);
+    }
+
+    static boolean isReady(String index, byte[] tablePrefix, OpenTransaction tx) {
+        byte[] progress = tx.read(TableFormat.TASKS.encodeKey(index));
         // The first command has not run yet.
-        return progress == null ? firstRow(index.table.prefix, tx) == null : Arrays.equals(progress, READY);
+        return progress == null ? firstRow(tablePrefix, tx) == null : Arrays.equals(progress, READY);
     }
 
     /** Reports the fills that an outcome has begun or completed. */

@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.typed.store.State;
 import java.util.ArrayList;
@@ -32,8 +33,8 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
     /** Whether the next outcome may have to begin a background task. The version does not change during a batch. */
     private boolean checksTasks;
 
-    CallBatch(ServiceEvaluator evaluator, Evaluator.Basis basis, Consumer<CallFailure> failures) {
-        super(evaluator, failures);
+    CallBatch(ServiceEvaluator evaluator, Evaluator.Basis basis, EvaluationListener listener) {
+        super(evaluator, listener);
         this.basis = basis;
         schemas = evaluator.dispatcher().schemas;
         checksTasks = definition.hasBackgroundTasks();
@@ -54,6 +55,10 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
 
     @Override
     public byte[] evaluate(Evaluator.Call call) {
+        // A pending outcome may have suspended the timers since the replica has chosen this one.
+        if (call.timerId() != null && state.rows().get(State.SUSPENDED_KEY) != null) {
+            return null;
+        }
         return changedTimers.contains(call.timerId()) ? null : new Evaluation(call).run();
     }
 
@@ -87,7 +92,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             State before = state;
             Map<byte[], byte[]> ofLibrary = new TreeMap<>(changes);
             ContainedCall contained = new ContainedCall(
-                    definition, control, new AuthenticatedRequest(authenticated.caller(), request), call.timerId());
+                    replica, control, new AuthenticatedRequest(authenticated.sender(), request), call.timerId());
             Execution.Result result;
             if (earlierAnswer.isPresent()) {
                 incoming = null;
@@ -96,8 +101,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                 // It was reported when it timed out.
                 result = contained.fail(state, Failures.timeout(definition, contained.method, call.timerId()));
             } else {
-                result = contained.run(state, call.seed(), this::refusalOf);
-                report(contained, result);
+                result = runAndReport(contained, state, call.seed(), this::refusalOf);
             }
             try {
                 return end(contained, result, request);

@@ -86,6 +86,12 @@ public record CallOutcome(
                 .toList();
     }
 
+    /** The same call with another reply, and without its changes and effects. */
+    CallOutcome withOnly(byte[] otherReply) {
+        return new CallOutcome(
+                method, timerId, isEarly, version, epochMillis, List.of(), digest, List.of(), otherReply);
+    }
+
     boolean changesSchema() {
         for (Change change : changes) {
             if (Arrays.equals(change.key(), SchemaGuard.KEY)) {

@@ -2,6 +2,8 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.typed.codec.Decoder;
@@ -18,9 +20,11 @@ final class ContainedCall {
     private final Definition definition;
     private final CallControl control;
     private final byte[] request;
-    private final String caller;
+    private final RecentCalls recentCalls;
     private final String timerId;
+    private Principal sender;
     private boolean hasReadCaller;
+    private boolean isRepetition;
 
     /** The method that the request names; empty if there is no such one. */
     final String method;
@@ -38,11 +42,12 @@ final class ContainedCall {
     }
 
     /** @param timerId null unless a timer makes the call */
-    ContainedCall(Definition definition, CallControl control, AuthenticatedRequest authenticated, String timerId) {
-        this.definition = definition;
+    ContainedCall(Dispatcher replica, CallControl control, AuthenticatedRequest authenticated, String timerId) {
+        definition = replica.definition;
+        recentCalls = replica.recentCalls;
         this.control = control;
         request = authenticated.bytes();
-        caller = authenticated.caller();
+        sender = authenticated.sender();
         this.timerId = timerId;
         String name = Decoder.firstStringOf(request);
         method = definition.contractOf(name).methods().containsKey(name) ? name : "";
@@ -100,6 +105,14 @@ final class ContainedCall {
             return refusal(
                     state, e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
         }
+        Principal client = decoded.onBehalfOf();
+        if (client != null) {
+            if (!sender.equals(Principal.ROOT) && !sender.name().equals(client.name())) {
+                return refusal(
+                        state, "only a server may call for a client: give the hosts certificates that name them");
+            }
+            sender = new Principal(client.name(), client.isRestricted() || sender.isRestricted());
+        }
         byte[] refusal = precondition.check(decoded);
         if (refusal != null) {
             return Execution.Result.without(state, refusal, null);
@@ -112,11 +125,12 @@ final class ContainedCall {
     private Execution.Result executeOnce(State state, StateDigest seed, Request decoded) {
         // Before the rules run, because they may change an array among their arguments.
         byte[] digest = IdempotencyKeys.digestOf(decoded);
-        byte[] digestWithCaller = IdempotencyKeys.withCaller(digest, caller);
+        byte[] digestWithCaller = IdempotencyKeys.withCaller(digest, sender.name());
         OpenTransaction before = new OpenTransaction(definition, state, seed, control);
         byte[] known = new IdempotencyKeys(definition.options.keyRetention(), before)
                 .replyTo(decoded.key(), digest, digestWithCaller, state.position());
         if (known != null) {
+            isRepetition = !Reply.statusOf(Reply.withoutPosition(known)).equals(Reply.KEY_IN_USE);
             return Execution.Result.without(state, known, null);
         }
         Execution.Result result = execute(state, seed, decoded);
@@ -139,7 +153,8 @@ final class ContainedCall {
     }
 
     private Execution.Result execute(State state, StateDigest seed, Request decoded) {
-        execution = new Execution(definition, state, seed, decoded.invocation(), this::readCaller);
+        Origin origin = new Origin(this::readCaller, sender.isRestricted(), recentCalls);
+        execution = new Execution(definition, state, seed, decoded.invocation(), origin);
         Execution.Result result = execution.runTraced(decoded.headers(), control);
         Exception thrown = result.thrown();
         if (thrown instanceof LimitExceededException
@@ -153,7 +168,17 @@ final class ContainedCall {
 
     private String readCaller() {
         hasReadCaller = true;
-        return caller;
+        return sender.name();
+    }
+
+    /** How the call has ended, with this result of {@link #run}. */
+    EvaluationListener.Ending endingOf(Execution.Result result) {
+        if (failure != null && failure.cause() != CallFailure.Cause.REJECTED) {
+            return EvaluationListener.Ending.FAILED;
+        } else if (execution == null) {
+            return isRepetition ? EvaluationListener.Ending.OK : EvaluationListener.Ending.REFUSED;
+        }
+        return result.thrown() == null ? EvaluationListener.Ending.OK : EvaluationListener.Ending.REJECTED;
     }
 
     /** The result of a call that does not run, or not to its end. */

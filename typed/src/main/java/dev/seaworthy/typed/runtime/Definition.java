@@ -11,6 +11,7 @@ import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
+import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public final class Definition {
     private static final List<Contract> BUILT_IN = List.of(
             Contract.of(TimerAdministration.class),
             Contract.of(BackgroundTimers.class),
+            Contract.of(ServiceAdministration.class),
             Contract.of(OutboxAdministration.class));
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
 
@@ -51,6 +53,8 @@ public final class Definition {
 
     final Set<String> retiredCommands = new HashSet<>();
     final RuntimeOptions options;
+    final Gauges.Layout gauges;
+    final RecentCalls.Memory recentCalls = new RecentCalls.Memory();
     final StuckCalls stuckCalls = new StuckCalls();
     final ConcurrencyLimit concurrency = new ConcurrencyLimit();
     final Map<Declaration, IndexFormat<?, ?, ?>> indexes = new LinkedHashMap<>();
@@ -85,6 +89,7 @@ public final class Definition {
         Stream.of(contract.type().getAnnotationsByType(Retired.class)).forEach(this::retire);
         schemaText = schema.toString();
         retiresParts = schema.lastRetirement() > 0;
+        gauges = new Gauges.Layout(schema);
     }
 
     private void retire(Retired part) {
@@ -245,10 +250,12 @@ public final class Definition {
     }
 
     /** The object whose method a call invokes. */
-    Object targetOf(ServiceMethod method, OpenTransaction tx, Function<Transaction, ?> ofUser) {
+    Object targetOf(ServiceMethod method, State state, OpenTransaction tx, Function<Transaction, ?> ofUser) {
         Class<?> owner = method.method().getDeclaringClass();
         if (owner == TimerAdministration.class) {
             return new ParkedTimers(tx);
+        } else if (owner == ServiceAdministration.class) {
+            return new Administrator(this, state, tx);
         } else if (owner == OutboxAdministration.class) {
             return new Outboxes(this, tx);
         }

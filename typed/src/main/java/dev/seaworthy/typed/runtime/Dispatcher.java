@@ -6,6 +6,7 @@ import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.TableAccess;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
@@ -29,6 +30,8 @@ final class Dispatcher {
 
     final Definition definition;
     final SchemaGuard schemas;
+    final Gauges gauges;
+    final RecentCalls recentCalls;
     private final CallObserver observer;
     private final Map<String, Long> failedTimers = new TreeMap<>();
     private State state = State.EMPTY;
@@ -43,6 +46,8 @@ final class Dispatcher {
         this.definition = definition;
         this.observer = observer;
         schemas = new SchemaGuard(definition);
+        gauges = new Gauges(definition.gauges);
+        recentCalls = new RecentCalls(definition.recentCalls);
     }
 
     State state() {
@@ -73,6 +78,7 @@ final class Dispatcher {
     /** The state was loaded from a database. */
     void open(State stored) {
         continueFrom(stored);
+        gauges.load(stored.rows());
         lacksTasks = new BackgroundTasks(definition, new OpenTransaction(definition, stored, null, CallControl.NONE))
                 .lacksAny();
     }
@@ -94,13 +100,17 @@ final class Dispatcher {
             schemas.check(next);
         }
         schemaIndex = changesSchema ? context.index() : schemaIndex;
+        if (definition.options.tableAccess() != TableAccess.NONE) {
+            recentCalls.add(context.index(), outcome, state.rows());
+        }
         state = next;
         version = next.version();
         lacksTasks = false;
         hasCommands = true;
         for (CallOutcome.Change change : outcome.changes()) {
             changedBytes += (long) change.key().length + change.value().length + Rows.OVERHEAD_BYTES;
-            if (OutboxFormat.isRowOfAny(change.key())) {
+            gauges.onChange(change.key(), change.valueOrNull());
+            if (OutboxFormat.isRowOfAny(change.key()) || Arrays.equals(change.key(), State.SUSPENDED_KEY)) {
                 outboxIndex = context.index();
             }
         }
@@ -212,9 +222,11 @@ final class Dispatcher {
 
     private Execution.Result execute(CommandContext context, Invocation invocation, Digest seed, String caller) {
         seed.add(context.index()).add(context.timeNanos()).add(state.epochMillis());
-        Execution.Result result = run(new Execution(definition, state, StateDigest.of(seed), invocation, () -> caller));
+        Execution.Result result =
+                run(new Execution(definition, state, StateDigest.of(seed), invocation, Origin.unverified(caller)));
         state = result.state();
         changedBytes += result.bytes();
+        result.changes().forEach(gauges::onChange);
         result.effects().forEach(it -> it.applyTo(context));
         return result;
     }
@@ -232,7 +244,7 @@ final class Dispatcher {
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(committed, e.getMessage());
         }
-        return run(new Execution(definition, committed, null, request.invocation(), () -> caller))
+        return run(new Execution(definition, committed, null, request.invocation(), Origin.unverified(caller)))
                 .reply();
     }
 

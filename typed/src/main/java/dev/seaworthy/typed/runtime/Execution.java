@@ -11,16 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * One call with all that it depends on. Running it changes nothing.
  *
  * @param seed of its random values; null for a query
- * @param caller gives the authenticated sender, or an empty name
  */
-public record Execution(
-        Definition definition, State state, StateDigest seed, Invocation invocation, Supplier<String> caller) {
+public record Execution(Definition definition, State state, StateDigest seed, Invocation invocation, Origin origin) {
     /**
      * @param changes the rows that it has written, by key; null for one that it has removed
      * @param bytes about the memory that the changes take
@@ -70,7 +67,7 @@ public record Execution(
 
     private Result run(Function<Transaction, ?> rules, CallControl control) {
         OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
-        transaction.caller = caller;
+        transaction.origin = origin;
         try {
             return runWithinLimits(rules, transaction);
         } catch (LimitExceededException e) {
@@ -88,7 +85,7 @@ public record Execution(
         int version = seed == null ? definition.contract.version() : state.version();
         Object result;
         try {
-            result = invocation.on(definition.targetOf(method, transaction, rules));
+            result = invocation.on(definition.targetOf(method, state, transaction, rules));
         } catch (Exception thrown) {
             transaction.guard.close();
             ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));

@@ -3,11 +3,16 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.Fields;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 
 /**
@@ -18,7 +23,7 @@ import java.util.List;
  */
 record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx) {
     /** By key: when it expires (64 bits), the digest of its call (128), and the reply without its position. */
-    private static final TableFormat<String, String> REPLIES = TableFormat.own("#keys", String.class);
+    static final TableFormat<String, String> REPLIES = TableFormat.own("#keys", String.class);
 
     /** The same keys, after the time at which they expire. Each value is the size of both rows. */
     private static final TableFormat<Expiry, Long> EXPIRIES =
@@ -46,7 +51,7 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
         } else if (!hasDigest(row, digest) && !hasDigest(row, digestWithCaller)) {
             return Reply.ofRefusal(
                     position,
-                    Reply.REFUSED,
+                    Reply.KEY_IN_USE,
                     "its idempotency key belongs to an earlier call with another method, arguments or caller");
         }
         return Reply.withPosition(position, Arrays.copyOfRange(row, HEADER_BYTES, row.length));
@@ -95,13 +100,46 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
                 .toList();
     }
 
+    static Json itemOf(String key, byte[] row) {
+        return Json.object(
+                "idempotencyKey",
+                key,
+                "expires",
+                Instant.ofEpochMilli(ByteBuffer.wrap(row).getLong()),
+                "digest",
+                Base64.getEncoder().encodeToString(Arrays.copyOfRange(row, Long.BYTES, HEADER_BYTES)),
+                "reply",
+                new Json("[" + Json.ofEncoded(Arrays.copyOfRange(row, HEADER_BYTES + 1, row.length))));
+    }
+
+    /** Stores such an item, and returns the key of its row. */
+    byte[] write(Fields item) {
+        String key =
+                item.allowOnly("idempotencyKey", "expires", "digest", "reply").get("idempotencyKey", String.class);
+        byte[] digest = item.get("digest", byte[].class);
+        List<Json> reply = item.get("reply").elements("the field reply");
+        if (key.length() > Request.KEY_LENGTH_MAX
+                || digest.length != HEADER_BYTES - Long.BYTES
+                || reply.size() != 2
+                || !reply.get(0).text().matches("\"[^\"]+\"")) {
+            throw new InvalidValueException("was changed: restore its line, or remove it").in("the idempotency key");
+        }
+        Expiry expiry = new Expiry(ItemWriter.timeOf(item, "expires").toEpochMilli(), key);
+        store(expiry, digest, Json.of(List.of(0, reply.get(0), reply.get(1))).bytes());
+        return REPLIES.encodeKey(key);
+    }
+
     void store(String key, byte[] digest, byte[] reply) {
+        store(new Expiry(now() + retention.millis(), key), digest, reply);
+    }
+
+    private void store(Expiry expiry, byte[] digest, byte[] reply) {
+        String key = expiry.key();
         byte[] earlier = tx.read(REPLIES.encodeKey(key));
         if (earlier != null) {
             delete(new Expiry(ByteBuffer.wrap(earlier).getLong(), key));
         }
         expired(DELETED_PER_KEY_MAX).forEach(this::delete);
-        Expiry expiry = new Expiry(now() + retention.millis(), key);
         byte[] rest = Reply.withoutPosition(reply);
         byte[] row = ByteBuffer.allocate(HEADER_BYTES + rest.length)
                 .putLong(expiry.epochMillis())

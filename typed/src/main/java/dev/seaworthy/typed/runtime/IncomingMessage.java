@@ -25,11 +25,12 @@ record IncomingMessage(Channel from, Message message) {
             return null;
         }
         try {
-            List<Object> arguments = Request.decode(CONTRACT, ServiceMethod.Kind.COMMAND, request, 1)
-                    .invocation()
-                    .arguments();
+            Request decoded = Request.decode(CONTRACT, ServiceMethod.Kind.COMMAND, request, 1);
+            List<Object> arguments = decoded.invocation().arguments();
             IncomingMessage incoming = new IncomingMessage((Channel) arguments.get(0), (Message) arguments.get(1));
-            return definition.outboxes.containsKey(incoming.from.outbox()) ? incoming : null;
+            return decoded.onBehalfOf() == null && definition.outboxes.containsKey(incoming.from.outbox())
+                    ? incoming
+                    : null;
         } catch (InvalidValueException | LimitExceededException malformed) {
             // It is refused like any other malformed request.
             return null;

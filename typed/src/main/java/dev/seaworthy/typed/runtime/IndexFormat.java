@@ -42,9 +42,11 @@ final class IndexFormat<I, K, V> {
 
     /** The key of the row to which an entry with this beginning refers. */
     byte[] rowKeyOf(byte[] prefix, byte[] entryKey, byte[] entryValue) {
-        return index.isUnique()
-                ? join(table.prefix, entryValue, MARK.length)
-                : join(table.prefix, entryKey, prefix.length);
+        return rowKeyOf(table.prefix, index.isUnique(), prefix, entryKey, entryValue);
+    }
+
+    static byte[] rowKeyOf(byte[] tablePrefix, boolean isUnique, byte[] prefix, byte[] entryKey, byte[] entryValue) {
+        return isUnique ? join(tablePrefix, entryValue, MARK.length) : join(tablePrefix, entryKey, prefix.length);
     }
 
     private static byte[] join(byte[] head, byte[] tail, int tailFrom) {

@@ -103,6 +103,7 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
         State restored = State.read(in);
         dispatcher.schemas.check(restored);
         dispatcher.continueFrom(restored);
+        dispatcher.gauges.load(restored.rows());
     }
 
     @Override

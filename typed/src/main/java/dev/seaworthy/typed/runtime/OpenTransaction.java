@@ -12,6 +12,7 @@ import dev.seaworthy.typed.ServiceAction;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
@@ -39,8 +40,7 @@ final class OpenTransaction implements Transaction {
     /** The rows that it has written, by key; null for one that it has removed. */
     final SortedMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
 
-    /** Gives the authenticated sender, or an empty name. */
-    Supplier<String> caller = () -> "";
+    Origin origin = Origin.NONE;
 
     private final Definition definition;
     private final int version;
@@ -197,7 +197,7 @@ final class OpenTransaction implements Transaction {
             return List.of();
         }
         byte[] stored = read(rowKey);
-        V before = stored == null ? null : format.values.decode(stored, version);
+        V before = stored == null ? null : decodeIfValid(format, stored);
         V after = next.get();
         List<OpenIndex.Change> all = new ArrayList<>(format.indexes.size());
         for (IndexFormat<?, K, V> index : format.indexes) {
@@ -206,6 +206,15 @@ final class OpenTransaction implements Transaction {
             }
         }
         return all;
+    }
+
+    /** A row that its record no longer accepts must remain replaceable. Its entries in indexes then do not count. */
+    private <V> V decodeIfValid(TableFormat<?, V> format, byte[] stored) {
+        try {
+            return format.values.decode(stored, version);
+        } catch (InvalidValueException e) {
+            return null;
+        }
     }
 
     @Override
@@ -406,7 +415,7 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public Optional<String> caller() {
-        return guard.run(() -> Optional.of(caller.get()).filter(name -> !name.isEmpty()));
+        return guard.run(() -> Optional.of(origin.caller().get()).filter(name -> !name.isEmpty()));
     }
 
     @Override

@@ -34,6 +34,9 @@ final class OutboxFormat {
     /** @param ifRejected the request of the callback; empty for a system outside */
     record Stored(OutboxAdministration.Message message, String ifRejected) {}
 
+    static final RowKey SIZE = new RowKey(Part.BYTES, 0, 0);
+    static final ValueFormat<RowKey> KEYS = ValueFormat.of(RowKey.class, "the field key");
+
     final Declaration declaration;
 
     /** Null for calls. */
@@ -58,7 +61,16 @@ final class OutboxFormat {
     }
 
     private <V> TableFormat<RowKey, V> partOf(Class<V> type) {
-        return new TableFormat<>(Table.of(TABLE_PREFIX + declaration.name(), RowKey.class, type));
+        return partOf(declaration.name(), type);
+    }
+
+    static <V> TableFormat<RowKey, V> partOf(String outbox, Class<V> type) {
+        return new TableFormat<>(Table.of(TABLE_PREFIX + outbox, RowKey.class, type));
+    }
+
+    /** The key of the row with the size of an outbox's messages. */
+    static byte[] sizeKeyOf(String outbox) {
+        return partOf(outbox, Long.class).encodeKey(SIZE);
     }
 
     static boolean isRowOfAny(byte[] key) {

@@ -1,15 +1,20 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.codec.Fields;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.runtime.OutboxFormat.Head;
 import dev.seaworthy.typed.runtime.OutboxFormat.Part;
 import dev.seaworthy.typed.runtime.OutboxFormat.RowKey;
 import dev.seaworthy.typed.runtime.OutboxFormat.Sender;
 import dev.seaworthy.typed.runtime.OutboxFormat.Stored;
+import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +32,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     private static final int BATCH_CHARACTERS_MAX = 1 << 20;
     private static final int REJECTIONS_MAX = 1_000;
     private static final int OVERHEAD_BYTES = 200;
-    private static final RowKey BYTES = new RowKey(Part.BYTES, 0, 0);
+    private static final RowKey BYTES = OutboxFormat.SIZE;
 
     /** @param ifRejected empty for a system outside */
     void add(OutboxFormat outbox, long group, UUID uuid, Request.Encoded payload, byte[] ifRejected) {
@@ -73,6 +78,9 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     @Override
     public List<Channel> $channels() {
         requireRelay();
+        if (isSuspended()) {
+            return List.of();
+        }
         List<Channel> channels = new ArrayList<>();
         definition.outboxes.forEach((name, outbox) -> new TableScan<>(tx.sourceOf(outbox.heads))
                 .prefix(Part.HEADS)
@@ -89,13 +97,52 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     public List<Message> $messages(Channel channel) {
         requireRelay();
         List<Message> batch = new ArrayList<>();
-        Iterator<Stored> waiting = firstOf(channel).iterator();
+        Iterator<Stored> waiting =
+                isSuspended() ? Collections.emptyIterator() : firstOf(channel).iterator();
         for (long characters = 0; characters < BATCH_CHARACTERS_MAX && waiting.hasNext(); ) {
             Message message = waiting.next().message();
             batch.add(message);
             characters += message.json().length();
         }
         return batch;
+    }
+
+    private boolean isSuspended() {
+        return tx.read(State.SUSPENDED_KEY) != null;
+    }
+
+    /** Null for the size, which follows from the messages. */
+    static Json itemOf(String outbox, RowKey key, byte[] value) {
+        return key.part() == Part.BYTES
+                ? null
+                : Json.object(
+                        "outbox", outbox,
+                        "key", Json.ofEncoded(OutboxFormat.KEYS.encode(key, 1)),
+                        "value", Json.ofEncoded(value));
+    }
+
+    /** Stores such an item, and returns the key of its row. */
+    byte[] write(OutboxFormat outbox, Fields item) {
+        RowKey key = OutboxFormat.KEYS.decode(
+                item.allowOnly("outbox", "key", "value").get("key").bytes(), 1);
+        TableFormat<RowKey, ?> part = switch (key.part()) {
+            case BYTES -> throw new InvalidValueException("cannot be imported").in("the size of an outbox");
+            case HEADS -> outbox.heads;
+            case SENDERS -> outbox.senders;
+            case MESSAGES -> outbox.messages;
+            case REJECTIONS -> outbox.rejections;
+        };
+        byte[] row = part.values.normalize(item.get("value"), 1);
+        if (!tx.write(part.encodeKey(key), row) && key.part() == Part.MESSAGES) {
+            Stored stored = outbox.messages.values.decode(row, 1);
+            if (stored.message().id() != key.id()) {
+                throw new InvalidValueException("has another id than its key").in("the message");
+            } else if (outbox.payloads != null) {
+                outbox.payloads.decode(new Json(stored.message().json()).bytes(), tx.version());
+            }
+            count(outbox, sizeOf(stored));
+        }
+        return part.encodeKey(key);
     }
 
     /** Begins after the removed rows, over which a scan on disk would have to step. */

@@ -3,6 +3,8 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.typed.ParkedTimer;
+import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.store.RowCursor;
 import dev.seaworthy.typed.store.Rows;
 import java.io.ByteArrayInputStream;
@@ -40,17 +42,39 @@ record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
 
     void park(CallFailure failure, byte[] request) {
         if (failure.cause() != CallFailure.Cause.REJECTED || tx.count(TableFormat.PARKED) < REJECTED_MAX) {
-            tx.replace(TableFormat.PARKED, failure.timerId(), Encodable.toBytes(out -> {
-                out.writeLong(tx.now().toEpochMilli());
-                Encodable.writeString(out, failure.method());
-                Encodable.writeString(out, failure.description());
-                out.write(request);
-            }));
+            write(new ParkedTimer(failure.timerId(), failure.method(), failure.description(), tx.now()), request);
+        }
+    }
+
+    void write(ParkedTimer timer, byte[] request) {
+        tx.replace(TableFormat.PARKED, timer.id(), Encodable.toBytes(out -> {
+            out.writeLong(timer.failedAt().toEpochMilli());
+            Encodable.writeString(out, timer.method());
+            Encodable.writeString(out, timer.failure());
+            out.write(request);
+        }));
+    }
+
+    static Json itemOf(String id, byte[] stored, boolean showsArguments) {
+        Row row = Row.decode(id, stored);
+        List<Json> call = Json.ofEncoded(row.request()).elements("a timer");
+        return Json.object(
+                "timer", id,
+                "failedAt", row.timer().failedAt(),
+                "method", row.timer().method(),
+                "arguments", showsArguments && call.size() > 1 ? call.get(1) : null,
+                "failure", row.timer().failure());
+    }
+
+    private void requireAdministrator() {
+        if (tx.origin.isRestricted()) {
+            throw new RejectedException(Origin.NO_ADMINISTRATOR);
         }
     }
 
     @Override
     public List<ParkedTimer> $parkedTimers(Optional<String> after) {
+        requireAdministrator();
         TableFormat<String, String> table = TableFormat.PARKED;
         byte[] from = after.map(id -> Rows.successor(table.encodeKey(id))).orElse(table.prefix);
         RowCursor rows = tx.rows().scan(from, Rows.endOf(table.prefix), false);
@@ -64,6 +88,7 @@ record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
 
     @Override
     public boolean $retryTimer(String id) {
+        requireAdministrator();
         return tx.guard.run(() -> {
             byte[] row = tx.read(TableFormat.PARKED.encodeKey(id));
             return row != null

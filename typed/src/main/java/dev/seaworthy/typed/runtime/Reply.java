@@ -24,11 +24,14 @@ import java.util.Arrays;
  */
 public record Reply(long position, String status, Object result, Exception failure) {
     // No class can have these names.
-    private static final String OK = "+ok";
+    static final String OK = "+ok";
     static final String REFUSED = "-refused";
 
     /** Refused for its {@link Request#firstVersion}. */
     static final String TOO_EARLY = "-early";
+
+    /** Refused because its idempotency key belongs to another call. */
+    static final String KEY_IN_USE = "-key";
 
     private static final Codec TEXT = Codecs.of(String.class, "a message");
 
@@ -55,6 +58,24 @@ public record Reply(long position, String status, Object result, Exception failu
             comma++;
         }
         return Arrays.copyOfRange(reply, comma, reply.length);
+    }
+
+    /** The status in a reply without its position. */
+    static String statusOf(byte[] rest) {
+        return new String(rest, 2, endOfStatus(rest) - 2, StandardCharsets.UTF_8);
+    }
+
+    /** The content in a reply without its position. */
+    static byte[] contentOf(byte[] rest) {
+        return Arrays.copyOfRange(rest, endOfStatus(rest) + 2, rest.length - 1);
+    }
+
+    private static int endOfStatus(byte[] rest) {
+        int end = 2;
+        while (rest[end] != '"') {
+            end++;
+        }
+        return end;
     }
 
     static byte[] withPosition(long position, byte[] rest) {
@@ -98,7 +119,7 @@ public record Reply(long position, String status, Object result, Exception failu
         ErrorType type = method.errors().get(status);
         if (type != null) {
             return type.create(in.read(status, type.codec()));
-        } else if (status.equals(REFUSED) || status.equals(TOO_EARLY)) {
+        } else if (status.startsWith("-")) {
             return new CallFailedException(
                     StateMachineException.Kind.REFUSED, method.name() + " was refused: " + in.text(), null);
         }

@@ -2,10 +2,13 @@ package dev.seaworthy.typed.runtime;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Encoder;
+import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,13 +19,20 @@ import java.util.TreeMap;
 
 /**
  * A call as it is sent and stored: {@code ["method",[arguments],term,firstVersion]}, without the numbers if both are 0.
- * An idempotency key or headers follow them as {@code {"key":"k","headers":{"name":"value"}}}.
+ * Options follow them as {@code {"key":"k","headers":{"name":"value"},"for":{"name":"ann","restricted":true}}}.
  *
  * @param term the only one in which a command may be executed
  * @param firstVersion the version that the cluster must have if this is its first command
  * @param key null if there is none
+ * @param onBehalfOf the client for which an HTTP gateway sends it; null if there is none
  */
-public record Request(Invocation invocation, long term, int firstVersion, String key, Map<String, String> headers) {
+public record Request(
+        Invocation invocation,
+        long term,
+        int firstVersion,
+        String key,
+        Map<String, String> headers,
+        Principal onBehalfOf) {
     public static final long ANY_TERM = 0;
 
     /** The most characters of an idempotency key. */
@@ -30,12 +40,17 @@ public record Request(Invocation invocation, long term, int firstVersion, String
 
     private static final String KEY = "key";
     private static final String HEADERS = "headers";
+    private static final String FOR = "for";
     private static final String OPTIONS =
             "an object with a key of 1 to " + KEY_LENGTH_MAX + " characters, or with headers";
     private static final String FORM = "an array of a method's name and an array of all its arguments";
 
     /** @param version the lowest one that can read the bytes */
     public record Encoded(byte[] bytes, int version) {}
+
+    public Request(Invocation invocation, long term, int firstVersion, String key, Map<String, String> headers) {
+        this(invocation, term, firstVersion, key, headers, null);
+    }
 
     public Request(Invocation invocation) {
         this(invocation, ANY_TERM, 0, null, Map.of());
@@ -183,6 +198,7 @@ public record Request(Invocation invocation, long term, int firstVersion, String
     /** Advances past the object. */
     private Request readOptions(Decoder in) throws IOException {
         String readKey = null;
+        Principal client = null;
         Map<String, String> readHeaders = new TreeMap<>();
         while (!in.next().isAt(JsonToken.END_OBJECT)) {
             String name = in.json().currentName();
@@ -192,6 +208,10 @@ public record Request(Invocation invocation, long term, int firstVersion, String
                     readHeaders.put(in.json().currentName(), in.next().text());
                 }
                 continue;
+            } else if (name.equals(FOR)) {
+                Fields fields = new Fields(FOR, Json.copyOf(in.next().json()));
+                client = new Principal(fields.get("name", String.class), fields.is("restricted"));
+                continue;
             }
             readKey = in.next().expect(JsonToken.VALUE_STRING, OPTIONS).getText();
             if (!name.equals(KEY) || readKey.isEmpty() || readKey.length() > KEY_LENGTH_MAX) {
@@ -199,6 +219,6 @@ public record Request(Invocation invocation, long term, int firstVersion, String
             }
         }
         in.next();
-        return new Request(invocation, term, firstVersion, readKey, Collections.unmodifiableMap(readHeaders));
+        return new Request(invocation, term, firstVersion, readKey, Collections.unmodifiableMap(readHeaders), client);
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.CallTracer;
+import dev.seaworthy.typed.TableAccess;
 import dev.seaworthy.typed.store.Rows;
 import java.time.Duration;
 
@@ -9,10 +10,19 @@ import java.time.Duration;
  *
  * @param outboxBytesMax 0 for the default, which depends on where the tables are
  */
-public record RuntimeOptions(Duration callTimeout, KeyRetention keyRetention, long outboxBytesMax, Tracing tracing) {
+public record RuntimeOptions(
+        Duration callTimeout,
+        KeyRetention keyRetention,
+        long outboxBytesMax,
+        Tracing tracing,
+        TableAccess tableAccess) {
     /** The timeout is above the time after which a database counts as hung, and below that for which a client waits. */
     static final RuntimeOptions DEFAULT = new RuntimeOptions(
-            Duration.ofSeconds(8), new KeyRetention(Duration.ofDays(1).toMillis(), 0), 0, Tracing.NONE);
+            Duration.ofSeconds(8),
+            new KeyRetention(Duration.ofDays(1).toMillis(), 0),
+            0,
+            Tracing.NONE,
+            TableAccess.NONE);
 
     /** @param bytesMax 0 for the default, as above */
     public record KeyRetention(long millis, long bytesMax) {}
@@ -23,18 +33,23 @@ public record RuntimeOptions(Duration callTimeout, KeyRetention keyRetention, lo
     }
 
     public RuntimeOptions withCallTimeout(Duration timeout) {
-        return new RuntimeOptions(timeout, keyRetention, outboxBytesMax, tracing);
+        return new RuntimeOptions(timeout, keyRetention, outboxBytesMax, tracing, tableAccess);
     }
 
     public RuntimeOptions withKeyRetention(Duration time, long bytesMax) {
-        return new RuntimeOptions(callTimeout, new KeyRetention(time.toMillis(), bytesMax), outboxBytesMax, tracing);
+        return new RuntimeOptions(
+                callTimeout, new KeyRetention(time.toMillis(), bytesMax), outboxBytesMax, tracing, tableAccess);
     }
 
     public RuntimeOptions withOutboxBytes(long bytesMax) {
-        return new RuntimeOptions(callTimeout, keyRetention, bytesMax, tracing);
+        return new RuntimeOptions(callTimeout, keyRetention, bytesMax, tracing, tableAccess);
     }
 
     public RuntimeOptions withTracer(CallTracer tracer) {
-        return new RuntimeOptions(callTimeout, keyRetention, outboxBytesMax, new Tracing(tracer));
+        return new RuntimeOptions(callTimeout, keyRetention, outboxBytesMax, new Tracing(tracer), tableAccess);
+    }
+
+    public RuntimeOptions withTableAccess(TableAccess access) {
+        return new RuntimeOptions(callTimeout, keyRetention, outboxBytesMax, tracing, access);
     }
 }

@@ -82,7 +82,7 @@ final class SchemaGuard {
                 });
     }
 
-    private static Optional<String> storedIn(State state) {
+    static Optional<String> storedIn(State state) {
         return Optional.ofNullable(state.rows().get(KEY)).map(it -> TableFormat.SCHEMA.values.decode(it, 1));
     }
 }

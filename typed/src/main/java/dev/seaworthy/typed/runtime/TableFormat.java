@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.codec.KeyBuffer;
 import dev.seaworthy.typed.codec.KeyCodec;
 import dev.seaworthy.typed.codec.Schema;
@@ -76,6 +77,10 @@ final class TableFormat<K, V> {
     @SuppressWarnings("unchecked") // the codec is that of K
     K decodeKey(byte[] key) {
         return (K) keys.read(new KeyBuffer(key, prefix.length));
+    }
+
+    K parseKey(Json key, int version) {
+        return keysAsValues.decode(key.bytes(), version);
     }
 
     /** Throws if the key has a constant of a later version. */

@@ -5,6 +5,7 @@ import dev.seaworthy.typed.codec.Codec;
 import dev.seaworthy.typed.codec.Codecs;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Encoder;
+import dev.seaworthy.typed.codec.Json;
 
 /**
  * The values of a table, or the events of a topic.
@@ -27,5 +28,10 @@ record ValueFormat<V>(String name, Codec codec) {
     @SuppressWarnings("unchecked") // the codec is that of V
     V decode(byte[] bytes, int version) {
         return (V) Decoder.decode(name, bytes, version, codec::read);
+    }
+
+    /** The bytes with which an operator's value would be stored. */
+    byte[] normalize(Json value, int version) {
+        return encode(decode(value.bytes(), version), version);
     }
 }

@@ -45,6 +45,11 @@ record WallClockTimers(OpenTransaction tx) {
         }
     }
 
+    /** Whether a pending timer still follows the wall clock. */
+    boolean has(String timerId) {
+        return tx.read(keyOf(timerId)) != null;
+    }
+
     /** Null if the timer is not pending. */
     private byte[] keyOf(String timerId) {
         byte[] key = TableFormat.TIMERS.encodeKey(timerId);

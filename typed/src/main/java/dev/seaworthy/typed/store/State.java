@@ -24,6 +24,9 @@ public record State(Rows rows, long position, int version, long epochMillis) {
 
     static final byte[] HEADER_KEY = {0, 0};
 
+    /** Has a value while timers and outboxes are suspended. Like the header, it is no row. */
+    public static final byte[] SUSPENDED_KEY = {0, 2};
+
     private static final byte FORMAT = 1;
 
     public State with(Rows changed) {

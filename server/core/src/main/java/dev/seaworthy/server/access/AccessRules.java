@@ -1,5 +1,6 @@
 package dev.seaworthy.server.access;
 
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvReply;
@@ -52,5 +53,10 @@ public final class AccessRules {
     /** The user as whom a member acts on its own behalf; null if authentication is disabled. */
     public static Identity root(AuthState auth) {
         return auth.enabled() ? new Identity(User.ROOT, auth.user(User.ROOT).since()) : null;
+    }
+
+    /** How a typed service sees a user. */
+    public static Principal principalOf(AuthState auth, Identity user) {
+        return new Principal(user == null ? "" : user.user(), requireRoot(auth, user) != null);
     }
 }

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.SessionCommand;
@@ -46,13 +47,9 @@ public final class ApplicationCalls {
         this.observer = observer;
     }
 
-    /**
-     * Executes a command of a session, if this host leads the group. The reply names no leader.
-     *
-     * @param caller the authenticated sender; empty if there is none
-     */
+    /** Executes a command of a session, if this host leads the group. The reply names no leader. */
     public void submit(
-            long groupId, ApplicationRequest.Submit request, String caller, Consumer<GroupReply<Submitted>> done) {
+            long groupId, ApplicationRequest.Submit request, Principal caller, Consumer<GroupReply<Submitted>> done) {
         catalog.whenFound(groupId, done, () -> {
             HostedApplication application = running.of(groupId);
             if (!(request.command() instanceof SessionCommand.Open) && request.clusterId() != clusterId) {
@@ -70,7 +67,7 @@ public final class ApplicationCalls {
     }
 
     private void propose(
-            long groupId, ApplicationRequest.Submit request, String caller, Consumer<GroupReply<Submitted>> done) {
+            long groupId, ApplicationRequest.Submit request, Principal caller, Consumer<GroupReply<Submitted>> done) {
         byte[] command = new ApplicationCommand.Submit(
                         request.version(), request.command().encode())
                 .encode();
@@ -109,14 +106,14 @@ public final class ApplicationCalls {
     }
 
     /** Without an application, the host refuses the request. */
-    private byte[] authenticate(long groupId, String caller, byte[] request) {
+    private byte[] authenticate(long groupId, Principal caller, byte[] request) {
         HostedApplication application = running.of(groupId);
         return application == null ? request : application.authenticate(caller, request);
     }
 
-    /** Queries this host's replica, for a caller as in {@link #submit}. */
+    /** Queries this host's replica. */
     public void query(
-            long groupId, ApplicationRequest.Query request, String caller, Consumer<GroupReply<byte[]>> done) {
+            long groupId, ApplicationRequest.Query request, Principal caller, Consumer<GroupReply<byte[]>> done) {
         ReadOutcome.Listener listener = outcome -> {
             observer.onReadEnded(request, outcome);
             done.accept(GroupReply.of(groupId, outcome));

@@ -5,11 +5,13 @@ import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.application.RetentionBudget;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -79,6 +81,14 @@ public final class RunningApplications {
             closeListener.accept(application);
             onClose.run();
         });
+    }
+
+    /** The evaluators of the typed services. */
+    public List<Evaluator> evaluators() {
+        return byGroup.values().stream()
+                .map(HostedApplication::evaluator)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Null if the host runs no replica of the group. */

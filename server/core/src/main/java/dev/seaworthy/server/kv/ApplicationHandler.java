@@ -1,6 +1,7 @@
 package dev.seaworthy.server.kv;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.kv.Identity;
@@ -106,9 +107,9 @@ public record ApplicationHandler(ServerContext server, Writer writer) {
             ReplicaRead.awaitIndex(server, call, request.minIndex(), () -> query(request, call));
             return;
         }
-        Identity caller = callerOf(call);
+        Principal sender = AccessRules.principalOf(server.view().auth(), callerOf(call));
         byte[] query = CompositeStateMachine.forApplication(
-                server.store().application().authenticate(caller == null ? "" : caller.user(), request.query()));
+                server.store().application().authenticate(sender, request.query()));
         ReplicaRead.query(server, call.scope(), query, request.serializable(), outcome -> {
             if (!(outcome instanceof Outcome.Done<byte[]> done)) {
                 call.end(outcome);

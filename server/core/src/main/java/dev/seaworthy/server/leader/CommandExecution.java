@@ -9,6 +9,7 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.mvcc.KeptValues;
+import dev.seaworthy.server.access.AccessRules;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask.Trait;
@@ -142,8 +143,9 @@ public record CommandExecution(
         byte[] submit = CompositeStateMachine.APPLICATION.remove(command.bytes());
         return ApplicationCommand.decode(submit).execute() == null
                 ? command.bytes()
-                : CompositeStateMachine.forApplication(
-                        server.store().application().authenticate(command.user().user(), submit));
+                : CompositeStateMachine.forApplication(server.store()
+                        .application()
+                        .authenticate(AccessRules.principalOf(server.view().auth(), command.user()), submit));
     }
 
     private void onLeaseOutcome(Outcome<byte[]> outcome) {

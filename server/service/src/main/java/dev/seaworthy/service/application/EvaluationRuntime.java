@@ -3,22 +3,25 @@ package dev.seaworthy.service.application;
 import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.JobRunner;
 import dev.seaworthy.engine.group.GroupMemory;
 import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.ops.ServiceMeters;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.util.Locale;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads on which a process runs the rules of its services, and the log and the metric of their failures.
+ * The threads on which a process runs the rules of its services, and the log and the metrics of their calls.
  * Thread-safe.
  */
 public final class EvaluationRuntime implements AutoCloseable {
@@ -30,6 +33,7 @@ public final class EvaluationRuntime implements AutoCloseable {
     private final long nodeId;
     private final ElasticPool pool;
     private final Counter failures;
+    private final ServiceMeters calls;
 
     /** Clients can make calls fail at any rate. */
     private final Complaints errors = new Complaints(System::nanoTime, LOG::error);
@@ -39,6 +43,7 @@ public final class EvaluationRuntime implements AutoCloseable {
         this.nodeId = nodeId;
         pool = new ElasticPool(
                 "seaworthy-rules-" + nodeId, DurableGroups.THREADS, DurableGroups.THREADS_MAX, DurableGroups.BLOCKED);
+        calls = new ServiceMeters(meters);
         failures = meters.counter(
                 "seaworthy_service_call_failures_total",
                 "Calls of a typed service that have failed, and timers that were rejected.",
@@ -49,8 +54,7 @@ public final class EvaluationRuntime implements AutoCloseable {
 
     /** @param replica runs a task on the replica's thread, and the replica after it */
     public EvaluationPorts ofMember(Executor replica) {
-        return EvaluationPorts.ofMember(
-                workers(replica), failure -> report("node " + nodeId, failure), EvaluationLimits.DEFAULT);
+        return EvaluationPorts.ofMember(workers(replica), listenerOf("node " + nodeId), EvaluationLimits.DEFAULT);
     }
 
     /**
@@ -61,10 +65,24 @@ public final class EvaluationRuntime implements AutoCloseable {
         GroupMemory memory = new GroupMemory(memoryBytes);
         return (groupId, tasks) -> new EvaluationPorts(
                 workers(done -> thread.execute(() -> tasks.accept(done))),
-                failure -> report("group " + groupId + " on host " + nodeId, failure),
+                listenerOf("group " + groupId + " on host " + nodeId),
                 memory,
                 groupId,
                 EvaluationLimits.DEFAULT);
+    }
+
+    private EvaluationListener listenerOf(String subject) {
+        return new EvaluationListener() {
+            @Override
+            public void onFailure(CallFailure failure) {
+                report(subject, failure);
+            }
+
+            @Override
+            public Consumer<Ending> onCall(String method) {
+                return calls.onCall(method);
+            }
+        };
     }
 
     private JobRunner workers(Executor replica) {
@@ -85,7 +103,7 @@ public final class EvaluationRuntime implements AutoCloseable {
         String line = subject + ": " + (isTimer ? "the timer \"" + oneLine(failure.timerId()) + "\", a" : "a")
                 + " call of " + failure.method() + (isTimer ? "," : "") + " had no effect: "
                 + oneLine(failure.description())
-                + (isTimer ? ". ServiceClient.parkedTimers lists it, and retryTimer runs it again" : "")
+                + (isTimer ? ". 'seaworthy service timers' lists it, and 'seaworthy service retry' runs it again" : "")
                 + (failure.cause() == CallFailure.Cause.REJECTED ? ", unless too many timers are parked" : "");
         String kind = failure.thrown() == null ? cause : kindOf(failure.thrown());
         errors.say(failure.method() + isTimer + kind, line, text -> log(text, failure.thrown()));

@@ -20,6 +20,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -40,6 +41,10 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     private static final Metadata.Key<String> USER_AGENT =
             Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** In the member's own process: the name in the certificate of the client for which it calls; empty for none. */
+    private static final Metadata.Key<byte[]> FOR_CLIENT =
+            Metadata.Key.of("seaworthy-client-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     private static final String BEARER = "Bearer ";
     private static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
 
@@ -49,7 +54,7 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     private final AtomicLong connections = new AtomicLong();
 
     /** @param certificate {@link Credentials#NONE} if the client has none */
-    private record Connection(long id, Credentials certificate) {}
+    private record Connection(long id, Credentials certificate, boolean isInProcess) {}
 
     /**
      * Creates the interceptor of a member; it must also be installed as a transport filter.
@@ -65,8 +70,20 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     @Override
     public Attributes transportReady(Attributes attributes) {
         String name = certificatesNameUsers ? commonName(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)) : "";
-        Credentials certificate = name.isEmpty() ? Credentials.NONE : new Credentials.Certificate(name);
-        return withConnection(attributes, certificate);
+        return withConnection(attributes, certificateOf(name), false);
+    }
+
+    private static Credentials certificateOf(String name) {
+        return name.isEmpty() ? Credentials.NONE : new Credentials.Certificate(name);
+    }
+
+    /** Adds the header with which a call in the member's own process has only the rights of a client's connection. */
+    public static Metadata forClient(Attributes connection, Metadata headers) {
+        String name = connection.get(CONNECTION).certificate() instanceof Credentials.Certificate certificate
+                ? certificate.commonName()
+                : "";
+        headers.put(FOR_CLIENT, name.getBytes(StandardCharsets.UTF_8));
+        return headers;
     }
 
     /** The transport filter for connections from the member's own process, which owns the data and so acts as root. */
@@ -74,14 +91,14 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
         return new ServerTransportFilter() {
             @Override
             public Attributes transportReady(Attributes attributes) {
-                return withConnection(attributes, new Credentials.Certificate(User.ROOT));
+                return withConnection(attributes, new Credentials.Certificate(User.ROOT), true);
             }
         };
     }
 
-    private Attributes withConnection(Attributes attributes, Credentials certificate) {
+    private Attributes withConnection(Attributes attributes, Credentials certificate, boolean isInProcess) {
         return attributes.toBuilder()
-                .set(CONNECTION, new Connection(connections.incrementAndGet(), certificate))
+                .set(CONNECTION, new Connection(connections.incrementAndGet(), certificate, isInProcess))
                 .build();
     }
 
@@ -130,9 +147,12 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
         if (token != null && token.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             token = token.substring(BEARER.length());
         }
+        byte[] client = connection.isInProcess() ? headers.get(FOR_CLIENT) : null;
+        Credentials certificate =
+                client == null ? connection.certificate() : certificateOf(new String(client, StandardCharsets.UTF_8));
         return new GrpcCall.Origin(
                 connection.id(),
-                token == null ? connection.certificate() : new Credentials.Token(token),
+                token == null ? certificate : new Credentials.Token(token),
                 "true".equals(headers.get(HAS_LEADER)),
                 relayed,
                 hasTokenHeader,

@@ -37,13 +37,17 @@ public record AdministratorCheck(Set<String> commonNames) implements ServerInter
             .map(MethodDescriptor::getFullMethodName)
             .collect(Collectors.toUnmodifiableSet());
 
+    /** @param session null for plaintext */
+    boolean admits(SSLSession session) {
+        return session != null
+                && (commonNames.contains(CallInterceptor.commonName(session)) || NodeNames.isNode(session));
+    }
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        if (UNRESTRICTED.contains(call.getMethodDescriptor().getFullMethodName())
-                || session != null
-                        && (commonNames.contains(CallInterceptor.commonName(session)) || NodeNames.isNode(session))) {
+        if (UNRESTRICTED.contains(call.getMethodDescriptor().getFullMethodName()) || admits(session)) {
             return next.startCall(call, headers);
         }
         return CallResults.reject(

@@ -1,6 +1,6 @@
 package dev.seaworthy.service.group;
 
-import dev.seaworthy.kv.User;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.node.transport.NodeNames;
 import dev.seaworthy.service.call.CallInterceptor;
 import io.grpc.Attributes;
@@ -12,30 +12,46 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
-import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
  * Names the sender of each call at a host's client port: the common name of its certificate. Hosts own the data, so
- * they are {@code root}, like a member in its own process. Must also be installed as a transport filter. Stateless.
+ * they are {@code root}, like a member in its own process. Must also be installed as a transport filter. Immutable.
  */
 public final class CallerNames extends ServerTransportFilter implements ServerInterceptor {
-    private static final Attributes.Key<String> OF_CONNECTION = Attributes.Key.create("caller");
+    private static final Attributes.Key<Principal> OF_CONNECTION = Attributes.Key.create("caller");
 
     /** Calls from the host's own process pass no interceptor. */
-    private static final Context.Key<String> CURRENT = Context.keyWithDefault("caller", User.ROOT);
+    private static final Context.Key<Principal> CURRENT = Context.keyWithDefault("caller", Principal.ROOT);
 
-    /** The sender of the call that this thread handles; empty if it has no certificate. */
-    static String current() {
+    private final Optional<AdministratorCheck> administrators;
+
+    /** @param administrators empty if every client may do everything */
+    public CallerNames(Optional<AdministratorCheck> administrators) {
+        this.administrators = administrators;
+    }
+
+    /** The sender of the call that this thread handles; without a name if it has no certificate. */
+    static Principal current() {
         return CURRENT.get();
+    }
+
+    /** The client of a connection that has passed this filter. */
+    public static Principal of(Attributes connection) {
+        return connection.get(OF_CONNECTION);
     }
 
     @Override
     public Attributes transportReady(Attributes attributes) {
         SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        String name = session != null && isHost(session) ? User.ROOT : CallInterceptor.commonName(session);
-        return attributes.toBuilder().set(OF_CONNECTION, name).build();
+        Principal sender = session != null && isHost(session)
+                ? Principal.ROOT
+                : new Principal(
+                        CallInterceptor.commonName(session),
+                        administrators.filter(it -> !it.admits(session)).isPresent());
+        return attributes.toBuilder().set(OF_CONNECTION, sender).build();
     }
 
     private static boolean isHost(SSLSession session) {
@@ -50,7 +66,7 @@ public final class CallerNames extends ServerTransportFilter implements ServerIn
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        String name = Objects.requireNonNullElse(call.getAttributes().get(OF_CONNECTION), "");
-        return Contexts.interceptCall(Context.current().withValue(CURRENT, name), call, headers, next);
+        return Contexts.interceptCall(
+                Context.current().withValue(CURRENT, of(call.getAttributes())), call, headers, next);
     }
 }

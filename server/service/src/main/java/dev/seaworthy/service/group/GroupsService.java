@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.etcd.groups.AddHostRequest;
@@ -85,7 +86,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     }
 
     private static Call<Submitted> submit(long groupId, Submit command) {
-        String caller = CallerNames.current();
+        Principal caller = CallerNames.current();
         return new Call<>(groupId, true, (core, done) -> core.applications().submit(groupId, command, caller, done));
     }
 
@@ -97,7 +98,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
             calls.reject(client, "a host takes no min_index: omit it, and read linearizably");
             return;
         }
-        String caller = CallerNames.current();
+        Principal caller = CallerNames.current();
         calls.parse(client, () -> new ApplicationRequest.Query(bounded(inner.getQuery()), inner.getSerializable()))
                 .map(query -> new Call<byte[]>(
                         groupId, false, (core, done) -> core.applications().query(groupId, query, caller, done)))

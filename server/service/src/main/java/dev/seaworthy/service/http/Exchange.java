@@ -38,7 +38,7 @@ final class Exchange {
     /** How long the rest of a request is discarded after its response has ended. */
     private static final int LINGER_SECONDS = 2;
 
-    private static final String JSON = "application/json";
+    static final String JSON = "application/json";
 
     /** Carries the response to the client. */
     interface Transport {
@@ -213,7 +213,10 @@ final class Exchange {
         HttpConventions.describe(response, type);
         HttpUtil.setKeepAlive(response, !closesConnection);
         if (response.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
-            response.headers().set(HttpHeaderNames.ALLOW, Routes.isCall(request.uri()) ? "POST" : "GET, HEAD");
+            response.headers()
+                    .set(
+                            HttpHeaderNames.ALLOW,
+                            HttpDispatcher.takesPost(Routes.pathOf(request.uri())) ? "POST" : "GET, HEAD");
         }
     }
 

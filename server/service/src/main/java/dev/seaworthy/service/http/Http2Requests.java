@@ -108,6 +108,9 @@ final class Http2Requests extends Http2FrameListenerDecorator {
             for (AsciiString name : HttpDispatcher.READ_HEADERS) {
                 request.headers().add(name, headers.getAll(name));
             }
+            if (headers.authority() != null) {
+                request.headers().set(HttpHeaderNames.HOST, headers.authority());
+            }
         } catch (IllegalArgumentException e) {
             throw Http2Exception.streamError(stream.id(), Http2Error.PROTOCOL_ERROR, "the request is malformed");
         }

@@ -155,7 +155,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
 
     private void upgrade() {
         if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
-            exchange.reject(HttpResponseStatus.FORBIDDEN, HttpDispatcher.WEB_PAGES_REFUSED);
+            exchange.reject(HttpResponseStatus.FORBIDDEN, OriginCheck.REFUSED);
             return;
         }
         try {

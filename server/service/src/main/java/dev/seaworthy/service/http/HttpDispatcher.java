@@ -1,6 +1,7 @@
 package dev.seaworthy.service.http;
 
 import com.google.protobuf.Message;
+import dev.seaworthy.service.application.JsonAnswer;
 import dev.seaworthy.service.ops.OpsResponse;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
 /** Sees what a request asks for, and has it answered. Used only by the connection's thread. */
 record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attributes) {
 
-    static final String WEB_PAGES_REFUSED = "seaworthy: web pages may not call methods";
-
     private static final String TEXT = "text/plain; charset=utf-8";
 
     /** Headers that services read as gRPC's metadata. */
@@ -29,7 +28,7 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
 
     /** All headers of a request that matter once its framing has been decoded. */
     static final List<AsciiString> READ_HEADERS = Stream.concat(
-                    Stream.of("accept", "content-length", "expect", "origin"),
+                    Stream.of("accept", "content-length", "expect", "host", "idempotency-key", "origin"),
                     HEADERS.stream().flatMap(name -> Stream.of(name, "grpc-metadata-" + name)))
             .map(AsciiString::of)
             .toList();
@@ -48,21 +47,40 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
     JsonCall<?, ?> answer(HttpRequest request, RequestBodyBuffer body) {
         String path = Routes.pathOf(request.uri());
         boolean posted = HttpMethod.POST.equals(request.method());
-        if (!Routes.isCall(path)) {
+        ServiceGateway.Target target = ServiceGateway.Target.of(path);
+        String objection = OriginCheck.objectionTo(request, attributes);
+        if (target == null && !Routes.isCall(path)) {
             if (posted) {
-                text(HttpResponseStatus.NOT_FOUND, "POST is for paths that begin with /v3/");
+                text(
+                        HttpResponseStatus.NOT_FOUND,
+                        "POST is for paths that begin with /v3/, and for those of a service");
             } else {
                 page(request);
             }
-        } else if (!posted) {
-            text(HttpResponseStatus.METHOD_NOT_ALLOWED, "methods are called with POST");
-        } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
-            // Only browsers send it. Any web page could otherwise write to a store on the reader's own machine.
-            fail(Status.PERMISSION_DENIED.withDescription(WEB_PAGES_REFUSED));
+        } else if (takesPost(path) ? !posted : !isRead(request)) {
+            text(
+                    HttpResponseStatus.METHOD_NOT_ALLOWED,
+                    posted ? "this is read with GET" : "methods are called with POST");
+        } else if (objection != null && target != null) {
+            gateway.services().answer(exchange, JsonAnswer.Kind.DENIED.because(objection), () -> {});
+        } else if (objection != null) {
+            fail(Status.PERMISSION_DENIED.withDescription(objection));
+        } else if (target != null) {
+            gateway.services().serve(this, target, request, body);
         } else {
             return call(path, request, body);
         }
         return null;
+    }
+
+    /** Whether a path is that of a method. */
+    static boolean takesPost(String path) {
+        ServiceGateway.Target target = ServiceGateway.Target.of(path);
+        return target == null ? Routes.isCall(path) : !target.method().equals(ServiceGateway.OPEN_API);
+    }
+
+    private static boolean isRead(HttpRequest request) {
+        return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
     }
 
     private JsonCall<?, ?> call(String path, HttpRequest request, RequestBodyBuffer body) {
@@ -87,7 +105,7 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
         return call;
     }
 
-    private static Metadata metadata(HttpRequest request) {
+    static Metadata metadata(HttpRequest request) {
         Metadata metadata = new Metadata();
         for (String name : HEADERS) {
             String value = request.headers().get(name, request.headers().get("grpc-metadata-" + name));
@@ -99,8 +117,7 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
     }
 
     private void page(HttpRequest request) {
-        boolean head = HttpMethod.HEAD.equals(request.method());
-        if (!head && !HttpMethod.GET.equals(request.method())) {
+        if (!isRead(request)) {
             text(HttpResponseStatus.METHOD_NOT_ALLOWED, "there are GET, HEAD and POST");
             return;
         }

@@ -23,10 +23,11 @@ public final class HttpGateway {
     private static final int PAGES_AT_ONCE_MAX = 32;
 
     /** One connection gets half of that part of the heap, which is what admission control lets wait. */
-    private static final int HEAP_DIVISOR = 8;
+    static final int HEAP_DIVISOR = 8;
 
     private final PageProvider pages;
     private final Routes routes;
+    private final ServiceGateway typed;
     private final List<ServerTransportFilter> filters;
     private final MessageLimits limits;
     private final JsonFactory parsers;
@@ -41,15 +42,17 @@ public final class HttpGateway {
      */
     public HttpGateway(
             PageProvider pages, List<ServerServiceDefinition> services, List<ServerTransportFilter> filters) {
-        this(pages, services, filters, MessageLimits.DEFAULT);
+        this(pages, services, filters, MessageLimits.DEFAULT, ServiceGateway.Backend.NONE);
     }
 
-    /** The same with other limits than {@link MessageLimits#DEFAULT}. */
+    /** The same with other limits than {@link MessageLimits#DEFAULT}, and with typed services. */
     public HttpGateway(
             PageProvider pages,
             List<ServerServiceDefinition> services,
             List<ServerTransportFilter> filters,
-            MessageLimits limits) {
+            MessageLimits limits,
+            ServiceGateway.Backend backend) {
+        typed = new ServiceGateway(backend);
         this.limits = limits;
         parsers = GatewayJson.factory(limits);
         requestMemory = new RequestMemory(Math.max(
@@ -88,6 +91,10 @@ public final class HttpGateway {
     /** How many pages may be written or unread at a time, because they are large. */
     Semaphore pagesAtOnce() {
         return pagesAtOnce;
+    }
+
+    ServiceGateway services() {
+        return typed;
     }
 
     Routes routes() {

@@ -3,6 +3,7 @@ package dev.seaworthy.service.ops;
 import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.kv.KvReply.LeaseReply;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Metrics that are recorded as events happen. Each member has its own, because one process may run several.
@@ -165,7 +167,10 @@ public final class Meters {
                 "seaworthy_application_cluster_version",
                 "Version of the state machine that the cluster runs.",
                 () -> view.get().version());
+        AtomicReference<Evaluator> evaluator = new AtomicReference<>(application.evaluator());
         if (application.evaluator() != null) {
+            ServiceMeters.addGauges(
+                    this, () -> Stream.ofNullable(evaluator.get()).toList());
             gauge(
                     "seaworthy_application_has_outcomes",
                     "Whether the log of the typed service carries outcomes, so that only the leader runs its rules.",
@@ -175,7 +180,10 @@ public final class Meters {
                 "seaworthy_application_timers",
                 "Timers that are scheduled.",
                 () -> view.get().timers().size());
-        return () -> view.setRelease(application.view());
+        return () -> {
+            view.setRelease(application.view());
+            evaluator.setRelease(application.evaluator());
+        };
     }
 
     /** Observes a log. */

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -194,7 +195,11 @@ public final class ClientPort {
     void query(long groupId, Query request, AttemptMonitor monitor, Consumer<GroupReply<byte[]>> done) {
         Consumer<GroupReply<byte[]>> end = monitor(request, monitor, done);
         core.applications()
-                .query(groupId, request, "", reply -> end.accept(charge(groupId, false, reply, it -> it.length)));
+                .query(
+                        groupId,
+                        request,
+                        Principal.ANONYMOUS,
+                        reply -> end.accept(charge(groupId, false, reply, it -> it.length)));
     }
 
     /** Passes the request for a page of events to the core. Its barrier wakes the group. */

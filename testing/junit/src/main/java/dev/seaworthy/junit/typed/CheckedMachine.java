@@ -2,8 +2,8 @@ package dev.seaworthy.junit.typed;
 
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
@@ -12,6 +12,7 @@ import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.CompleteDigest;
 import dev.seaworthy.sim.application.ForwardingEvaluator;
+import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.runtime.CallObserver;
 import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.MemoryMachine;
@@ -25,7 +26,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -103,13 +103,13 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
                 ? null
                 : new ForwardingEvaluator(machine.evaluator()) {
                     @Override
-                    public Batch begin(Basis basis, Consumer<CallFailure> failures) {
+                    public Batch begin(Basis basis, EvaluationListener failures) {
                         return EvaluatedCall.recording(super.begin(basis, failures), basis, checker == null);
                     }
 
                     /** The specification cannot wait for a worker, because it changes with the next entry. */
                     @Override
-                    public Query prepare(byte[] query, Consumer<CallFailure> failures) {
+                    public Query prepare(byte[] query, EvaluationListener failures) {
                         byte[] answer = query(query);
                         return queryOf(() -> answer);
                     }

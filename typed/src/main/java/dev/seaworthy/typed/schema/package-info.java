@@ -1,0 +1,2 @@
+/** Interprets the schema that a service stores, so that tools need none of the user's classes. Not for applications. */
+package dev.seaworthy.typed.schema;
