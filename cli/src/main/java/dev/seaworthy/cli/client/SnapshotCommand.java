@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         description = "Back up the state of a running cluster to a file, verify such a file, create a new cluster "
                 + "from it, or convert it for etcd. Snapshots of etcd can be used like our own. Or let members "
                 + "take a snapshot on their own disks.",
-        subcommands = {SnapshotSaveCommand.class, SnapshotRestoreCommand.class},
+        subcommands = {SnapshotSaveCommand.class, SnapshotRotateCommand.class, SnapshotRestoreCommand.class},
         commandListHeading = "%nCommands:%n",
         footer = "0 success, or valid; 1 the file is not a valid snapshot, or some groups lack their data;"
                 + " 2 bad usage; 3 a group may or may "
@@ -58,7 +58,7 @@ public final class SnapshotCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "expected save, verify, restore, convert or take");
+        throw new ParameterException(spec.commandLine(), "expected save, rotate, verify, restore, convert or take");
     }
 
     @Command(

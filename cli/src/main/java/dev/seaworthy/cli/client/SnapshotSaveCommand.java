@@ -14,6 +14,7 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.service.KvClient;
@@ -97,6 +98,24 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     private BackupReport report;
     private ByteProgress progress;
     private Terminal terminal;
+    private boolean loadsStore;
+
+    SnapshotSaveCommand() {}
+
+    /** For another command that saves from a running cluster. */
+    SnapshotSaveCommand(SnapshotCommand parent, CommandSpec spec, GroupSelection groups, ClientOptions options) {
+        this.parent = parent;
+        this.spec = spec;
+        this.groups = groups;
+        this.options = options;
+    }
+
+    /** @param load whether a member's backup gets its name only after it has been loaded, as by {@code verify} */
+    int save(Path target, boolean load) {
+        file = target;
+        loadsStore = load;
+        return call();
+    }
 
     @Override
     public Integer call() {
@@ -153,7 +172,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
                     allowStale
                             ? "without a quorum, a member that has restarted sends no backup, and users cannot log in:"
                                     + " stop it, and use --data"
-                            : "without a quorum, --allow-stale saves what a survivor has");
+                            : "without a quorum, 'snapshot save --allow-stale' saves what a survivor has");
         }
         return failure;
     }
@@ -184,6 +203,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         progress.erase();
         if (!intact) {
             return report.invalidSnapshot(StateTransfer.WRONG_CHECKSUM);
+        }
+        if (loadsStore && report.read(part, new CompositeStateMachine(records -> {}), false, progress) == null) {
+            return ExitCode.FOUND;
         }
         Backup.Summary summary = Backup.summarize(part);
         long revision = summary.state().revision();

@@ -53,7 +53,8 @@ public final class AtomicFileCreator {
         return code;
     }
 
-    private static boolean tryLock(FileChannel channel) {
+    /** Locks the file until the channel is closed. Returns false if another command has locked it. */
+    public static boolean tryLock(FileChannel channel) {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException heldHere) {

@@ -287,7 +287,7 @@ class SnapshotCommandTest {
     }
 
     /** Stands for an etcd whose reads see this revision, and whose first member has an older state. */
-    private static Server behind(ByteString state, long revision) throws IOException {
+    static Server behind(ByteString state, long revision) throws IOException {
         return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new KVGrpc.KVImplBase() {
                     @Override
