@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is there to run a node as a service goes with the node. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "checks files for Linux")
@@ -80,14 +82,18 @@ class DeployTest {
                 .orElseThrow(() -> new AssertionError(UNIT + " does not set " + name));
     }
 
-    @Test
-    void systemdFindsNothingWrongWithTheUnit() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"seaworthy.service, seaworthy.service", "seaworthy-backup.service, seaworthy-backup.timer"})
+    void systemdFindsNothingWrongWithTheUnit(String service, String enabled) throws Exception {
         assumeTrue(
                 isInstalled("systemd-analyze"), "systemd-analyze is not on the PATH: Debian's package systemd has it");
-        assertEquals("", run("systemd-analyze", "verify", UNIT.toString()));
-        String security = run("systemd-analyze", "security", "--offline=yes", "--no-pager", UNIT.toString());
-        Matcher exposure = Pattern.compile("exposure level for seaworthy.service: ([0-9.]+)")
-                .matcher(security);
+        String unit = DEPLOY.resolve(service).toString();
+        assertEquals(
+                "",
+                run("systemd-analyze", "verify", unit, DEPLOY.resolve(enabled).toString()));
+        String security = run("systemd-analyze", "security", "--offline=yes", "--no-pager", unit);
+        Matcher exposure =
+                Pattern.compile("exposure level for " + service + ": ([0-9.]+)").matcher(security);
         assertTrue(exposure.find(), security);
         assertTrue(Double.parseDouble(exposure.group(1)) <= 1.5, security);
     }
