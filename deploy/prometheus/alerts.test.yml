@@ -29,6 +29,7 @@ tests:
       - {series: 'seaworthy_raft_incarnation{job="seaworthy",instance="n1"}', values: "3x30"}
       - {series: 'seaworthy_certificate_expiry_timestamp_seconds{job="seaworthy",instance="n1"}', values: "2e6x30"}
       - {series: 'seaworthy_certificate_expiry_timestamp_seconds{job="seaworthy",instance="n2"}', values: "0x30"}
+      - {series: 'seaworthy_backup_last_success_timestamp_seconds{job="node",instance="n1"}', values: "0x30"}
     promql_expr_test:
       - expr: ALERTS
         eval_time: 29m
@@ -179,11 +180,10 @@ tests:
         exp_samples:
           - {labels: '{alertname="SeaworthyDatabaseDamaged",instance="b"}', value: 1}
 
-  - name: the first failure of a timer and a later one, but no failure of a client's call
+  - name: the first failure of a timer and a later one
     interval: 1m
     input_series:
       - {series: 'seaworthy_service_call_failures_total{job="seaworthy",instance="a",method="expire",caller="timer",cause="exception"}', values: _x5 1x24 2x5}
-      - {series: 'seaworthy_service_call_failures_total{job="seaworthy",instance="a",method="write",caller="client",cause="exception"}', values: 1+1x35}
     promql_expr_test:
       - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
         eval_time: 6m
@@ -196,3 +196,103 @@ tests:
         eval_time: 32m
         exp_samples:
           - {labels: '{alertname="SeaworthyTimerFailed",method="expire"}', value: 1}
+
+  - name: failed calls of clients are one alert for all instances, from the first failure on
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_service_call_failures_total{job="seaworthy",instance="a",method="write",caller="client",cause="exception"}', values: _x5 1x24 2x5}
+      - {series: 'seaworthy_service_call_failures_total{job="seaworthy",instance="b",method="write",caller="client",cause="exception"}', values: _x5 1x30}
+    promql_expr_test:
+      - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyCallsFail",method="write"}', value: 1}
+      - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: []
+      - expr: count by (alertname, method) (ALERTS{alertstate="firing"})
+        eval_time: 32m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyCallsFail",method="write"}', value: 1}
+
+  - name: parked timers and a suspended service, until an operator acts
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_service_parked_timers{job="seaworthy",cluster="p",instance="a"}', values: 2x70 0x9}
+      - {series: 'seaworthy_service_parked_timers{job="seaworthy",cluster="p",instance="b"}', values: 2x70 0x9}
+      - {series: 'seaworthy_service_suspended{job="seaworthy",cluster="s",instance="c"}', values: 1x70 0x9}
+      - {series: 'seaworthy_service_suspended{job="seaworthy",cluster="s",instance="d"}', values: 1x70 0x9}
+      - {series: 'seaworthy_service_suspended{job="seaworthy",cluster="brief",instance="e"}', values: 1x50 0x29}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyTimersParked",cluster="p"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 61m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyTimersParked",cluster="p"}', value: 1}
+          - {labels: '{alertname="SeaworthyServiceSuspended",cluster="s"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 72m
+        exp_samples: []
+
+  - name: an outbox that is stuck or grows, but none that is empty, busy or catching up
+    interval: 5m
+    input_series:
+      - {series: 'seaworthy_service_outbox_bytes{job="seaworthy",instance="a",outbox="stuck"}', values: 0x9 500x10 0x3}
+      - {series: 'seaworthy_service_outbox_bytes{job="seaworthy",instance="a",outbox="growing"}', values: 0x9 1000+1000x14}
+      - {series: 'seaworthy_service_outbox_bytes{job="seaworthy",instance="a",outbox="empty"}', values: 0x24}
+      - {series: 'seaworthy_service_outbox_bytes{job="seaworthy",instance="a",outbox="busy"}', values: 300 100 200 300 100 200 300 100 200 300 100 200 300 100 200 300 100 200 300 100 200 300 100 200}
+      - {series: 'seaworthy_service_outbox_bytes{job="seaworthy",instance="a",outbox="shrinking"}', values: 9000-100x24}
+    promql_expr_test:
+      - expr: count by (alertname, outbox) (ALERTS{alertstate="firing"})
+        eval_time: 75m
+        exp_samples: []
+      - expr: count by (alertname, outbox) (ALERTS{alertstate="firing"})
+        eval_time: 85m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyOutboxNotDraining",outbox="stuck"}', value: 1}
+          - {labels: '{alertname="SeaworthyOutboxNotDraining",outbox="growing"}', value: 1}
+      - expr: count by (alertname, outbox) (ALERTS{alertstate="firing"})
+        eval_time: 110m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyOutboxNotDraining",outbox="growing"}', value: 1}
+
+  - name: a backup that never succeeded or is too old, but no restart of a member or an exporter
+    interval: 5m
+    input_series:
+      - {series: 'up{job="seaworthy",cluster="never",instance="never"}', values: 1x200 0 1x140}
+      - {series: 'up{job="seaworthy",cluster="stopped",instance="stopped"}', values: 1x200 0 1x140}
+      - {series: 'up{job="seaworthy",cluster="timer",instance="timer"}', values: 1x200 0 1x140}
+      - {series: 'up{job="seaworthy",cluster="cronjob",instance="cronjob"}', values: 1x200 0 1x140}
+      - {series: 'up{job="seaworthy",cluster="exporter-down",instance="exporter-down"}', values: 1x200 0 1x140}
+      - {series: 'seaworthy_backup_last_success_timestamp_seconds{job="node",cluster="stopped"}', values: 0x342}
+      - {series: 'seaworthy_backup_last_success_timestamp_seconds{job="node",cluster="timer",instance="retired"}', values: 0x342}
+      - {series: 'seaworthy_backup_last_success_timestamp_seconds{job="node",cluster="timer",instance="a"}', values: 0x287 86400x54}
+      - {series: 'seaworthy_backup_last_success_timestamp_seconds{job="node",cluster="exporter-down"}', values: 0x287 86400 stale}
+      - {series: 'kube_cronjob_status_last_successful_time{job="kube-state-metrics",cluster="cronjob",cronjob="seaworthy-backup"}', values: 0x287 86400x54}
+      - {series: 'kube_cronjob_status_last_successful_time{job="kube-state-metrics",cluster="never",cronjob="other"}', values: 0+300x342}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 59m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 61m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyBackupMissing",cluster="never"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 26h59m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyBackupMissing",cluster="never"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 28h
+        exp_samples:
+          - {labels: '{alertname="SeaworthyBackupMissing",cluster="never"}', value: 1}
+          - {labels: '{alertname="SeaworthyBackupMissing",cluster="stopped"}', value: 1}

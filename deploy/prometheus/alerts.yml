@@ -206,7 +206,51 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }}: a timer that calls {{ $labels.method }} has failed, and is parked"
-          description: Its log has the cause. Correct that, and call ServiceClient.retryTimer. The timer stays parked after this alert ends.
+          description: Its log has the cause. Correct that, and run `seaworthy service retry ID`. The timer stays parked after this alert ends.
+
+      - alert: SeaworthyTimersParked
+        expr: max by (cluster) (seaworthy_service_parked_timers{job="seaworthy"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Timers have failed, and do not run until they are retried
+          description: List them with `seaworthy service timers`. Correct the cause, and run `seaworthy service retry ID`.
+
+      # Unlike seaworthy_service_calls_total, this counter tells clients from timers, which have their own alerts.
+      - alert: SeaworthyCallsFail
+        expr: >-
+          sum by (cluster, method, cause) (
+          increase(seaworthy_service_call_failures_total{job="seaworthy",caller="client"}[15m]) > 0
+          or (seaworthy_service_call_failures_total{job="seaworthy",caller="client"}
+          unless seaworthy_service_call_failures_total{job="seaworthy",caller="client"} offset 15m))
+        labels:
+          severity: warning
+        annotations:
+          summary: "Calls of {{ $labels.method }} have failed: {{ $labels.cause }}"
+          description: Run `seaworthy service calls --failed`, or read the log of the process that ran them.
+
+      # A busy outbox may never be empty, so the test is whether its backlog ever falls below an earlier peak.
+      - alert: SeaworthyOutboxNotDraining
+        expr: >-
+          max by (cluster, outbox) (
+          min_over_time(seaworthy_service_outbox_bytes{job="seaworthy"}[15m])
+          >= max_over_time(seaworthy_service_outbox_bytes{job="seaworthy"}[15m] offset 30m)) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The backlog of the outbox {{ $labels.outbox }} does not shrink"
+          description: Check its consumer and the destination. `seaworthy service describe` shows whether the service is suspended.
+
+      - alert: SeaworthyServiceSuspended
+        expr: max by (cluster) (seaworthy_service_suspended{job="seaworthy"}) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: The timers and outboxes of a service have been suspended for an hour
+          description: Run `seaworthy service resume`, unless this is a copy whose original still runs.
 
       - alert: SeaworthyGroupsWithoutLeader
         expr: >-
@@ -229,3 +273,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reports replicas that have halted or are lost"
           description: The command `seaworthy group list` names the groups, and `seaworthy status` the remedy for each.
+
+      # Only the scheduler knows that a backup was stored and verified. The first metric comes from seaworthy-backup.service
+      # through node_exporter, the second from kube-state-metrics; they need the same label `cluster` as the members.
+      # A cluster that has neither is reported too. If you take backups in another way, publish the first metric.
+      - alert: SeaworthyBackupMissing
+        expr: >-
+          count by (cluster) (up{job="seaworthy"})
+          unless on (cluster) (time() - max_over_time(seaworthy_backup_last_success_timestamp_seconds[26h]) < 26 * 3600)
+          unless on (cluster)
+          (time() - max_over_time(kube_cronjob_status_last_successful_time{cronjob="seaworthy-backup"}[26h]) < 26 * 3600)
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: No backup has succeeded in the last 26 hours
+          description: Read the log of the unit or CronJob seaworthy-backup. If there is none, see docs/operators/deployment.md.

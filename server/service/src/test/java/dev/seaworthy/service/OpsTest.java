@@ -316,6 +316,9 @@ class OpsTest {
         named.removeAll(Set.of("seaworthy_application_has_outcomes", "seaworthy_service_call_failures_total"));
         // DegradedDatabaseTest checks that of a durable state machine.
         named.remove("seaworthy_durable_damaged_total");
+        // The scheduler of backups reports these.
+        named.removeAll(
+                Set.of("seaworthy_backup_last_success_timestamp_seconds", "kube_cronjob_status_last_successful_time"));
         TreeSet<String> silent = new TreeSet<>(told);
         silent.removeAll(named);
         assertEquals(Set.of(), silent, "told, and not on the page");
