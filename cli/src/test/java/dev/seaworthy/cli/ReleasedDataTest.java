@@ -39,12 +39,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
-class ReleasedDataTest {
+public class ReleasedDataTest {
     private static final Path FILES =
             Path.of(System.getProperty("seaworthy.home"), "cli/src/test/resources/released/0.1.0");
     private static final Path SECOND = FILES.resolveSibling("0.2.0");
     static final Path THIRD = FILES.resolveSibling("0.3.0");
-    static final Path FOURTH = FILES.resolveSibling("0.4.0");
+    public static final Path FOURTH = FILES.resolveSibling("0.4.0");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int NODES = 3;
 
@@ -360,7 +360,7 @@ class ReleasedDataTest {
         return new LocalCluster(home, clients, LocalCluster.Launch.PLAIN);
     }
 
-    static void unzip(Path zip, Path folder) throws IOException {
+    public static void unzip(Path zip, Path folder) throws IOException {
         try (FileSystem archive = FileSystems.newFileSystem(zip)) {
             Path root = archive.getPath("/");
             try (Stream<Path> files = Files.walk(root)) {

@@ -20,6 +20,8 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.repair.StoppedMember;
+import dev.seaworthy.typed.runtime.OutcomeListener;
+import dev.seaworthy.typed.runtime.ScratchMachine;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +79,8 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     @Option(
             names = "--state-machine",
             paramLabel = "CLASS",
-            description = "With --data: the state machine of a member, as for 'seaworthy node'; default: none.")
+            description = "With --data: the state machine of a member, as for 'seaworthy node'. A typed"
+                    + " service needs none, unless its database is damaged or its log has commands of release 0.5.0.")
     private String stateMachine;
 
     @Option(names = "--accept-damage", description = "With the --data of a member: " + Consent.DAMAGE)
@@ -125,7 +128,11 @@ final class SnapshotSaveCommand implements Callable<Integer> {
             return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
         }
         try (StoppedMember member = new StoppedMember(data, others, terminal)) {
-            member.save(StateMachineClass.instantiate(stateMachine), part);
+            if (stateMachine == null) {
+                member.saveWithoutRules(ScratchMachine.anyService(OutcomeListener.NONE), part);
+            } else {
+                member.save(StateMachineClass.instantiate(stateMachine), part);
+            }
         }
         progress.erase();
         return report.print(file, Backup.summarize(part), options.json(), /* stale= */ true);

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
@@ -36,6 +37,8 @@ final class CallJournal implements InMemoryStateMachine, EvaluatingHandler {
 
     /** The calls to replay; null while the database is called. */
     private DataInputStream replayed;
+
+    private StateMachine importer;
 
     CallJournal(CommandHandler database) {
         this.database = database;
@@ -124,7 +127,16 @@ final class CallJournal implements InMemoryStateMachine, EvaluatingHandler {
     }
 
     @Override
-    public void restore(InputStream in) {}
+    public void restore(InputStream in) throws IOException {
+        if (importer != null) {
+            importer.restore(in);
+        }
+    }
+
+    /** Passes the last part of the next snapshots on; null for records, which have no such part. */
+    void restoreInto(StateMachine content) {
+        importer = content;
+    }
 
     private final class RecordingContext implements CommandContext {
         private final CommandContext context;

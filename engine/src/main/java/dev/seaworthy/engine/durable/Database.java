@@ -6,12 +6,14 @@ import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -106,6 +108,18 @@ public final class Database {
             count(delta);
         }
         visibleIndex = lastCommand();
+    }
+
+    /** Fills an empty database from the snapshot of an application in memory, whose last part goes to the machine. */
+    void importSnapshot(InputStream snapshot, StateMachine content) throws Exception {
+        journal.restoreInto(content);
+        application.restore(snapshot);
+        journal.restoreInto(null);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        application.snapshot().writeTo(body);
+        CommitRecord record = new CommitRecord(0, 0, body.toByteArray());
+        machine.commit(0, record.encode());
+        count(record);
     }
 
     /** Returns whether there were any. */

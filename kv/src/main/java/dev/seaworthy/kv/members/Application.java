@@ -25,6 +25,8 @@ final class Application {
     private final HostedApplication machine;
     /** Its state if this program does not have it. */
     private List<byte[]> pieces = List.of();
+    /** Null unless that state is in a file instead. */
+    private SnapshotView external;
 
     Application(StateMachine machine) {
         if (machine != null && machine.lastApplied() != 0) {
@@ -51,7 +53,7 @@ final class Application {
     }
 
     boolean hasState() {
-        return machine == null ? !pieces.isEmpty() : machine.lastApplied() > 0;
+        return machine == null ? external != null || !pieces.isEmpty() : machine.lastApplied() > 0;
     }
 
     long databaseIndex() {
@@ -60,11 +62,19 @@ final class Application {
 
     void setDatabaseIndex(long index) {
         pieces = index == 0 ? List.of() : List.of(DurableApplication.encodeSnapshot(index));
+        external = null;
+    }
+
+    void setExternalState(SnapshotView state) {
+        pieces = List.of();
+        external = state;
     }
 
     SnapshotView snapshot() {
         if (machine != null) {
             return machine.snapshot();
+        } else if (external != null) {
+            return external;
         }
         List<byte[]> kept = pieces;
         return out -> {
@@ -94,5 +104,6 @@ final class Application {
             throw new IllegalArgumentException("the snapshot ends before the application's state");
         }
         pieces = read;
+        external = null;
     }
 }

@@ -11,10 +11,12 @@ import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.StoreLimits;
 import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -210,6 +212,26 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         load(stream).install();
     }
 
+    /** For tools: restores all but the application. Returns the stream of its state, if the snapshot has one. */
+    public Optional<InputStream> restoreWithoutApplication(InputStream stream) throws IOException {
+        BufferedInputStream buffered = new BufferedInputStream(stream);
+        int version = readVersion(buffered);
+        install(read(buffered, version));
+        return version == VERSION ? Optional.empty() : Optional.of(buffered);
+    }
+
+    /** Reads a snapshot up to the application's state, in constant memory. Returns false if it has none. */
+    public static boolean skipToApplication(InputStream snapshot) throws IOException {
+        if (readVersion(snapshot) == VERSION) {
+            return false;
+        }
+        DataInputStream in = new DataInputStream(snapshot);
+        in.skipNBytes(2 * Long.BYTES);
+        in.skipNBytes(in.readInt());
+        new ChunkedInputStream(in).transferTo(OutputStream.nullOutputStream());
+        return true;
+    }
+
     @Override
     public SnapshotLoader snapshotLoader() {
         return this::load;
@@ -322,6 +344,17 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         application.setDatabaseIndex(index);
         lastApplied = Math.max(lastApplied, index);
         timeNanos = Math.max(timeNanos, databaseNanos);
+    }
+
+    /** Likewise for the snapshot of an application in memory, which is not loaded but read whenever it is needed. */
+    public void continueAfterSnapshot(SnapshotView state, long index, long applicationNanos) {
+        continueAfterDatabase(index, applicationNanos);
+        application.setExternalState(state);
+    }
+
+    /** The application's part of a {@link #snapshot}. */
+    public SnapshotView applicationSnapshot() {
+        return application.snapshot();
     }
 
     public KvStateMachine store() {

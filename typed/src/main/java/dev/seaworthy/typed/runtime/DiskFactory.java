@@ -3,6 +3,7 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.TimerTable;
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.storage.leveldb.LevelDbSalvage;
@@ -19,12 +20,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Opens the databases of a service, and salvages a damaged one. Thread-safe. */
-public record DiskFactory(Definition definition, WriteBufferBudget budget) implements DurableStateMachine.Factory {
+public record DiskFactory(Definition definition, WriteBufferBudget budget)
+        implements DurableStateMachine.Factory, Convertible {
     private static final int KEY_CHARACTERS_MAX = 100;
 
     @Override
     public DurableStateMachine open(Path directory) throws IOException {
         return DiskMachine.open(definition, directory, budget);
+    }
+
+    @Override
+    public Convertible.Machine openWithoutRules(Path directory) throws IOException {
+        return ScratchMachine.open(directory, OutcomeListener.NONE);
     }
 
     /** After a loss, the library's own tables are made to fit the rows that are left. */

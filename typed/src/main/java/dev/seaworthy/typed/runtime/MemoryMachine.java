@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
@@ -11,9 +12,10 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 
 /** A service with its tables on the heap. A snapshot takes constant time, because the state is immutable. */
-public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHandler, Digested {
+public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHandler, Digested, Convertible {
     private final Dispatcher dispatcher;
     private final Evaluator evaluator;
 
@@ -118,6 +120,11 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
     @Override
     public boolean restoresInBackground() {
         return true;
+    }
+
+    @Override
+    public Convertible.Machine openWithoutRules(Path directory) throws IOException {
+        return ScratchMachine.open(directory, OutcomeListener.NONE);
     }
 
     /** The state after the last entry. */

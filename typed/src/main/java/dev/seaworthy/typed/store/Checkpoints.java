@@ -58,7 +58,7 @@ public final class Checkpoints {
         for (int number = 1; hasMore; number++) {
             try (OutputStream out =
                     Files.newOutputStream(directory.resolve(String.format(Locale.ROOT, "%08d%s", number, SUFFIX)))) {
-                hasMore = PairStream.write(pairs, out, FILE_BYTES);
+                hasMore = PairStream.write(pairs::next, out, FILE_BYTES);
             }
         }
     }

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -33,16 +34,15 @@ final class PairStream {
     }
 
     /** Writes pairs until they take so many bytes. Returns whether there may be more. */
-    static boolean write(RowCursor pairs, OutputStream stream, long bytesMax) throws IOException {
+    static boolean write(Supplier<Map.Entry<byte[], byte[]>> pairs, OutputStream stream, long bytesMax)
+            throws IOException {
         CRC32C checksum = new CRC32C();
         DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(stream, checksum)));
         out.write(MAGIC);
         long bytes = 0;
         byte[] previous = {};
-        for (Map.Entry<byte[], byte[]> pair = pairs.next();
-                pair != null;
-                pair = bytes < bytesMax ? pairs.next() : null) {
+        for (Map.Entry<byte[], byte[]> pair = pairs.get(); pair != null; pair = bytes < bytesMax ? pairs.get() : null) {
             int shared = Arrays.mismatch(previous, pair.getKey());
             previous = pair.getKey();
             out.writeShort(shared);

@@ -24,6 +24,9 @@ public record State(Rows rows, long position, int version, long epochMillis) {
 
     static final byte[] HEADER_KEY = {0, 0};
 
+    /** Has a value while timers and outboxes are suspended. Like the header, it is no row. */
+    public static final byte[] SUSPENDED_KEY = {0, 2};
+
     private static final byte FORMAT = 1;
 
     public State with(Rows changed) {
@@ -60,9 +63,10 @@ public record State(Rows rows, long position, int version, long epochMillis) {
         return of(stored.get(HEADER_KEY), Rows.EMPTY.changes(), stored);
     }
 
-    /** Writes a state in memory. */
+    /** Writes the snapshot of a state in memory. That has none of the engine's records. */
     public void writeTo(OutputStream out) throws IOException {
-        PairStream.write(PairStream.allOf(rows.with(HEADER_KEY, null, header())), out, Long.MAX_VALUE);
+        RowCursor pairs = PairStream.allOf(rows.with(HEADER_KEY, null, header()));
+        PairStream.write(() -> TableDatabase.nextExceptRecords(pairs), out, Long.MAX_VALUE);
     }
 
     /** Reads and verifies such a state. */

@@ -11,6 +11,7 @@ import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbProvider;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +88,30 @@ public final class TableDatabase {
     /** The key of one of the engine's records. */
     public static byte[] recordKey(int slot) {
         return new byte[] {0, 1, (byte) (slot >> Byte.SIZE), (byte) slot};
+    }
+
+    /** The next pair that is none of those records; null at the end. */
+    static Map.Entry<byte[], byte[]> nextExceptRecords(RowCursor pairs) {
+        Map.Entry<byte[], byte[]> pair = pairs.next();
+        while (pair != null && pair.getKey()[0] == 0 && pair.getKey()[1] == 1) {
+            pair = pairs.next();
+        }
+        return pair;
+    }
+
+    /** Fills an empty database from the snapshot of a state in memory, and verifies that. */
+    public void importSnapshot(InputStream snapshot) throws IOException {
+        StateVerifier verifier = new StateVerifier();
+        PairStream.read(snapshot, verifier.andThen(this::put));
+        verifier.requireComplete();
+        write(false);
+    }
+
+    /** Stores the changes of a state without a record. A replica could not resume from that, so it is for tools. */
+    public void store(State state) {
+        state.rows().changes().forEach(it -> add(it.key(), it.value()));
+        add(State.HEADER_KEY, state.header());
+        write(false);
     }
 
     /** Stores the changes of a state and a record, atomically. */

@@ -7,17 +7,23 @@ import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.StateConverter;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.storage.remedy.RefusalException;
+import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,15 +37,56 @@ import java.util.List;
  * @param wallClockMicros the time since 1970. The restored log starts at this index, above every one that the group has
  *     used, also on lost replicas: indexes identify sessions, and applications use them as fencing tokens
  * @param acceptsDamagedDatabase if not, one is refused with a {@link RefusalException}
+ * @param isNewGroup whether the group does not exist yet, so that it has no subscribers
  */
-public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase) {
+public record BackupLoader(
+        ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase, boolean isNewGroup) {
     private static final int BATCH_BYTES = 1 << 20;
+    private static final String ONLY_TYPED = "; only a typed service can change between the two";
+
+    /** For a group that may have run before. */
+    public BackupLoader(ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase) {
+        this(limits, wallClockMicros, acceptsDamagedDatabase, /* isNewGroup= */ false);
+    }
 
     /** Loads a backup into a new state machine in memory. */
     public ReplicaImage inMemory(InputStream backup, StateMachine machine) throws IOException {
         ApplicationStateMachine application = new ApplicationStateMachine(machine, limits);
-        EntryId start = startAfter(load(backup, application), 0);
-        LogEntry restart = restartOfEvents(start, application.sessions().timeNanos());
+        return imageOf(load(backup, application), application);
+    }
+
+    /**
+     * The same, but a typed service also takes a backup of tables on disk.
+     *
+     * @param scratch empty; the caller deletes it
+     */
+    public ReplicaImage inMemory(InputStream backup, StateMachine machine, StateFiles scratch) throws IOException {
+        BufferedInputStream in = new BufferedInputStream(backup);
+        if (!(machine instanceof Convertible service) || !GroupBackup.isDurable(in)) {
+            return inMemory(in, machine);
+        }
+        StateConverter converter = new StateConverter(service, limits);
+        GroupBackup head = unpack(in, scratch, converter);
+        Path snapshot = scratch.incoming().resolve("snapshot");
+        scratch.allocate(scratch.incoming(), List.of());
+        scratch.reserveIncoming(scratch.list(scratch.current()).stream()
+                .mapToLong(it -> Math.max(0, it.bytes()))
+                .sum());
+        try {
+            converter.exportSnapshot(scratch.current(), snapshot);
+        } finally {
+            scratch.release(scratch.incoming());
+        }
+        ApplicationStateMachine application = new ApplicationStateMachine(machine, limits);
+        try (InputStream converted = Files.newInputStream(snapshot)) {
+            application.restore(converted);
+        }
+        return imageOf(head, application);
+    }
+
+    private ReplicaImage imageOf(GroupBackup head, ApplicationStateMachine application) throws IOException {
+        EntryId start = startAfter(head, application.lastApplied());
+        LogEntry restart = firstCommand(head, start, application.sessions().timeNanos());
         byte[] unused = application.apply(restart.index(), restart.timeNanos(), restart.payload());
         return new ReplicaImage(
                 start, application.sessions().timeNanos(), application.snapshot(), ReplicaImage.DatabaseInstaller.NONE);
@@ -63,7 +110,7 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
 
             @Override
             public void onDatabase(Manifest manifest) throws IOException {
-                throw new IOException("it has a database, but the state machines here are in memory");
+                throw new IOException("it has a database, but the state machines here are in memory" + ONLY_TYPED);
             }
 
             @Override
@@ -91,10 +138,31 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
             SurvivingDatabase database = reader.database;
             database.repair();
             EntryId start = startAfter(head, database.lastCommand());
-            database.finish(List.of(restartOfEvents(start, database.timeNanos())));
+            database.finish(List.of(firstCommand(head, start, database.timeNanos())));
             byte[] state = DurableApplication.encodeSnapshot(database.lastCommand());
             return new ReplicaImage(start, database.timeNanos(), out -> out.write(state), installer);
         }
+    }
+
+    /** Loads a backup as {@link #onDisk} does, but leaves its state as it was saved. */
+    public GroupBackup unpack(InputStream backup, StateFiles files, DurableStateMachine.Factory factory)
+            throws IOException {
+        files.recover();
+        try (DatabaseReader reader = new DatabaseReader(files, factory)) {
+            GroupBackup head = GroupBackup.read(backup, reader);
+            reader.applyBatch();
+            reader.database.repair();
+            reader.database.finish(List.of());
+            return head;
+        }
+    }
+
+    /** A service that moves from members into a new group keeps its events, as it would on other members. */
+    private LogEntry firstCommand(GroupBackup head, EntryId start, long timeNanos) {
+        byte[] nothing = new ApplicationCommand.FireTimers(0).encode();
+        return isNewGroup && head.nodeId() == 0
+                ? new LogEntry(start.index(), start.term(), EntryKind.COMMAND, timeNanos, nothing)
+                : restartOfEvents(start, timeNanos);
     }
 
     /** The command that voids the positions of all earlier events. */
@@ -115,6 +183,33 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
         return new EntryId(
                 head.last().term() + 1,
                 Math.max(wallClockMicros, Math.max(head.last().index(), databaseIndex) + 1));
+    }
+
+    /** The size of a snapshot is unknown until it ends, so space for its database is reserved step by step. */
+    private static final class ReservingStream extends FilterInputStream {
+        private static final int STEP_BYTES = 4 << 20;
+
+        /** A database also has its own log, and copies files while it compacts. */
+        private static final int RESERVED_STEPS = 4;
+
+        private final StateFiles files;
+        private long unreservedBytes;
+
+        ReservingStream(InputStream in, StateFiles files) {
+            super(in);
+            this.files = files;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int count) throws IOException {
+            if (unreservedBytes >= 0) {
+                files.reserveIncoming((long) RESERVED_STEPS * STEP_BYTES);
+                unreservedBytes = -STEP_BYTES;
+            }
+            int read = in.read(into, from, count);
+            unreservedBytes += Math.max(0, read);
+            return read;
+        }
     }
 
     private final class DatabaseReader implements GroupBackup.Reader, AutoCloseable {
@@ -138,11 +233,19 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boole
         }
 
         @Override
-        public void onState(InputStream state) throws IOException {
-            if (state.read() != ApplicationStateMachine.DURABLE_FORMAT) {
-                throw new IOException("its state is in memory, but the state machines here are durable");
+        public void onState(InputStream stream) throws IOException {
+            PushbackInputStream state = new PushbackInputStream(stream);
+            int format = state.read();
+            if (format == ApplicationStateMachine.DURABLE_FORMAT) {
+                requiredIndex = new DataInputStream(state).readLong();
+            } else if (factory instanceof Convertible service) {
+                state.unread(format);
+                requiredIndex = new StateConverter(service, limits)
+                        .importSnapshot(new ReservingStream(state, files), files.current())
+                        .lastCommand();
+            } else {
+                throw new IOException("its state is in memory, but the state machines here are durable" + ONLY_TYPED);
             }
-            requiredIndex = new DataInputStream(state).readLong();
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.server.recovery;
 
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -43,7 +44,7 @@ import java.util.function.LongFunction;
  * checksum  SHA-256 of everything before
  * </pre>
  *
- * @param nodeId the host that it is from
+ * @param nodeId the host that it is from; 0 if it was made from the backup of a member
  * @param hosts the node ids of the group's voters
  * @param last the last entry that it includes
  * @param stale whether no quorum has confirmed it, so that it may lack acknowledged commands and have uncommitted ones
@@ -220,6 +221,22 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
             throw new IOException("it ends too early", e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Whether the backup in a stream is that of a durable state machine. Verifies nothing, and resets the stream. */
+    public static boolean isDurable(BufferedInputStream stream) throws IOException {
+        stream.mark(BLOCK_BYTES);
+        DataInputStream in = new DataInputStream(stream);
+        try {
+            readHead(in);
+            return in.readBoolean()
+                    ? new ChunkedInputStream(in).read() == ApplicationStateMachine.DURABLE_FORMAT
+                    : in.readBoolean();
+        } catch (EOFException | IllegalArgumentException reportedByRead) {
+            return false;
+        } finally {
+            stream.reset();
         }
     }
 

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.files.SetAside;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -155,6 +157,33 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
             }
         }
         return new BackupFiles(path, backups, lost);
+    }
+
+    /**
+     * Verifies the backup of one group: a file, or the one in a folder that has this id.
+     *
+     * @throws StoreException if there is none, or it is the catalog's
+     */
+    public static Item selectGroup(Path path, OptionalLong groupId, BackupProgress progress) throws IOException {
+        Path file = path;
+        if (Files.isDirectory(path)) {
+            file = fileOf(
+                    path,
+                    groupId.orElseThrow(
+                            () -> new StoreException(path + " has the backups of many groups: name one with --group")));
+            if (Files.notExists(file)) {
+                throw new StoreException(path + " has no backup of group " + groupId.getAsLong() + ": correct --group");
+            }
+        }
+        Item item = verifyFile(file, progress);
+        long found = item.head().groupId();
+        if (found == GroupCatalog.GROUP_ID) {
+            throw new StoreException(
+                    file + " is the backup of the catalog, which has no service: name that of a group");
+        } else if (found != groupId.orElse(found)) {
+            throw new StoreException(file + " is the backup of group " + found + ": omit or correct --group");
+        }
+        return item;
     }
 
     static Collection<GroupPlacement> placementsIn(Path folder) throws IOException {

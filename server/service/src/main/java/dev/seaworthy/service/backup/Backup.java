@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
@@ -30,6 +31,8 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * The complete state of a cluster as a stream of bytes that is independent of any member, as sent by
@@ -129,7 +132,8 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
      * Reads and verifies a file of this form, a snapshot of etcd, or etcd's database {@code member/snap/db}: all bytes
      * against the checksum, which only the last of these lacks, and the state by restoring it.
      *
-     * @param state receives the state; null if it is not needed
+     * @param state receives the state; null if it is not needed. Unless it has the code of the application, it reads
+     *     that part from the file again for each of its snapshots
      * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
      */
     public static Backup read(Path file, CompositeStateMachine state) throws IOException {
@@ -158,7 +162,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
         return decode(
                 file,
                 (backup, in) -> {
-                    restored.restore(progress.reading("loading the backup", in));
+                    restore(file, progress.reading("loading the backup", in), restored);
                     if (restored.lastApplied() > backup.last.index()) {
                         throw new IllegalArgumentException("its head and its state do not go together");
                     }
@@ -175,6 +179,63 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
                     }
                     return origin.toBackup(content);
                 });
+    }
+
+    /** Without the code of an application, its state stays in the file, so that the heap need not hold it. */
+    private static void restore(Path file, InputStream in, CompositeStateMachine state) throws IOException {
+        if (state.hasApplication()) {
+            state.restore(in);
+            return;
+        }
+        InputStream application = state.restoreWithoutApplication(in).orElse(null);
+        if (application == null) {
+            return;
+        }
+        CheckedInputStream first = new CheckedInputStream(application, new CRC32C());
+        byte[] start = first.readNBytes(2 * Long.BYTES);
+        first.transferTo(OutputStream.nullOutputStream());
+        if (start.length == 0) {
+            throw new IllegalArgumentException("the snapshot ends before the application's state");
+        } else if (DurableApplication.decodeSnapshot(start) > 0) {
+            state.continueAfterDatabase(DurableApplication.decodeSnapshot(start), 0);
+            return;
+        }
+        long checksum = first.getChecksum().getValue();
+        state.continueAfterSnapshot(out -> copyApplication(file, checksum, out), 0, 0);
+    }
+
+    private static void copyApplication(Path file, long checksum, OutputStream out) throws IOException {
+        try (CheckedInputStream in = new CheckedInputStream(openApplication(file), new CRC32C())) {
+            in.transferTo(out);
+            if (in.getChecksum().getValue() != checksum) {
+                throw new IOException(file + " has changed since it was verified");
+            }
+        }
+    }
+
+    /** Opens the snapshot of the application in a verified file that has one. */
+    public static InputStream openApplication(Path file) throws IOException {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
+        try {
+            InputStream state = new Limited(in, readHead(in, in.readLong()).stateBytes);
+            if (!CompositeStateMachine.skipToApplication(state)) {
+                throw new IOException(file + " has no state machine");
+            }
+            return state;
+        } catch (IOException | RuntimeException e) {
+            in.close();
+            throw e;
+        }
+    }
+
+    private static Backup readHead(DataInputStream in, long magic) throws IOException {
+        if (magic != MAGIC && magic != MAGIC_WITH_CHECKPOINT) {
+            throw new IOException("it has format " + (magic & 0xFF) + ", which needs a later release");
+        }
+        Backup backup = new Backup(
+                in.readLong(), in.readLong(), new EntryId(in.readLong(), in.readLong()), in.readLong(), in.readLong());
+        in.skipNBytes(Long.BYTES);
+        return backup;
     }
 
     /**
@@ -224,16 +285,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
             if (!isOurs(magic)) {
                 return etcds.decode();
             }
-            if (magic != MAGIC && magic != MAGIC_WITH_CHECKPOINT) {
-                throw new IOException("it has format " + (magic & 0xFF) + ", which needs a later release");
-            }
-            Backup backup = new Backup(
-                    in.readLong(),
-                    in.readLong(),
-                    new EntryId(in.readLong(), in.readLong()),
-                    in.readLong(),
-                    in.readLong());
-            in.skipNBytes(Long.BYTES);
+            Backup backup = readHead(in, magic);
             if (backup.stateBytes < 0 || backup.checkpointBytes < 0 || backup.bytes() != Files.size(file)) {
                 throw new IOException("it has " + Files.size(file) + " bytes, and its head says " + backup.bytes());
             }
@@ -332,6 +384,13 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
             int read = super.read(into, from, (int) Math.min(count, left));
             left -= Math.max(0, read);
             return read;
+        }
+
+        @Override
+        public long skip(long count) throws IOException {
+            long skipped = super.skip(Math.min(count, left));
+            left -= skipped;
+            return skipped;
         }
     }
 }

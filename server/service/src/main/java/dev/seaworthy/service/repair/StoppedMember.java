@@ -1,8 +1,11 @@
 package dev.seaworthy.service.repair;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.StateConverter;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
@@ -19,13 +22,16 @@ import dev.seaworthy.storage.remedy.Remedy;
 import dev.seaworthy.storage.repair.IntactCopy;
 import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.storage.state.StateDirectory;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the most recent state of a stopped member, including entries that may never have been committed. Its directory
@@ -129,6 +135,81 @@ public final class StoppedMember implements AutoCloseable {
         } catch (IOException | IllegalArgumentException e) {
             throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Puts the tables of a typed service into a closed database, without the user's code. Throws as {@link #read} does.
+     *
+     * @param scratch gets that database as its current one
+     */
+    public void readService(Convertible service, StateDirectory scratch) throws IOException {
+        withoutRules(service, scratch, machine -> read(machine, scratch));
+    }
+
+    /** Saves as {@link #save} does, without the user's code. The log may have the outcomes of a typed service. */
+    public void saveWithoutRules(Convertible service, Path file) throws IOException {
+        if (!isDurable() && !hasApplicationCommands()) {
+            save(UserMachine.NONE, file);
+            return;
+        }
+        Path folder = file.resolveSibling(file.getFileName() + ".tables");
+        Directories.delete(folder);
+        try {
+            withoutRules(service, new StateDirectory(folder), machine -> save(machine, file));
+        } catch (StoreException e) {
+            if (e instanceof RefusalException || e.getMessage().contains("--state-machine")) {
+                throw e;
+            }
+            throw new StoreException(
+                    e.getMessage() + ". Unless it is a typed service, name its class with --state-machine", e);
+        } finally {
+            Directories.delete(folder);
+        }
+    }
+
+    private interface MachineUser {
+        void use(UserMachine machine) throws IOException;
+    }
+
+    private void withoutRules(Convertible service, StateDirectory scratch, MachineUser user) throws IOException {
+        if (isDurable()) {
+            user.use(new UserMachine.Durable(new StateConverter(service, ApplicationLimits.DEFAULT)));
+            return;
+        }
+        scratch.recover();
+        Directories.keepPrivate(scratch.current().getParent());
+        Convertible.Machine machine = service.openWithoutRules(scratch.current());
+        try {
+            user.use(new UserMachine.InMemory(machine));
+            machine.sync();
+        } finally {
+            machine.close();
+        }
+    }
+
+    /** The snapshot decides, because a start with the wrong kind of state machine leaves an empty database. */
+    private boolean isDurable() throws IOException {
+        if (copy.snapshot().isPresent()) {
+            try (InputStream in = new BufferedInputStream(copy.snapshot().get().get())) {
+                if (CompositeStateMachine.skipToApplication(in)) {
+                    return in.read() == ApplicationStateMachine.DURABLE_FORMAT;
+                }
+            } catch (IllegalArgumentException reportedByRead) {
+                return false;
+            }
+        }
+        return copy.database().isPresent();
+    }
+
+    private boolean hasApplicationCommands() {
+        boolean[] found = {false};
+        Stream.concat(
+                        copy.lostSnapshot().flatMap(it -> copy.history()).stream()
+                                .map(IntactCopy.History::entries),
+                        Stream.of(copy.log()))
+                .forEach(run -> run.forEachBatch(commands -> found[0] |=
+                        commands.stream().anyMatch(it -> CompositeStateMachine.APPLICATION.matches(it.payload()))));
+        return found[0];
     }
 
     /** Writes that state as a backup, which is durable and verified afterwards. Throws as {@link #read} does. */
