@@ -14,12 +14,15 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.repair.StoppedMember;
+import dev.seaworthy.typed.runtime.OutcomeListener;
+import dev.seaworthy.typed.runtime.ScratchMachine;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +80,8 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     @Option(
             names = "--state-machine",
             paramLabel = "CLASS",
-            description = "With --data: the state machine of a member, as for 'seaworthy node'; default: none.")
+            description = "With --data: the state machine of a member, as for 'seaworthy node'. A typed"
+                    + " service needs none, unless its database is damaged or its log has commands of release 0.5.0.")
     private String stateMachine;
 
     @Option(names = "--accept-damage", description = "With the --data of a member: " + Consent.DAMAGE)
@@ -97,6 +101,24 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     private BackupReport report;
     private ByteProgress progress;
     private Terminal terminal;
+    private boolean loadsStore;
+
+    SnapshotSaveCommand() {}
+
+    /** For another command that saves from a running cluster. */
+    SnapshotSaveCommand(SnapshotCommand parent, CommandSpec spec, GroupSelection groups, ClientOptions options) {
+        this.parent = parent;
+        this.spec = spec;
+        this.groups = groups;
+        this.options = options;
+    }
+
+    /** @param load whether a member's backup gets its name only after it has been loaded, as by {@code verify} */
+    int save(Path target, boolean load) {
+        file = target;
+        loadsStore = load;
+        return call();
+    }
 
     @Override
     public Integer call() {
@@ -125,7 +147,11 @@ final class SnapshotSaveCommand implements Callable<Integer> {
             return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
         }
         try (StoppedMember member = new StoppedMember(data, others, terminal)) {
-            member.save(StateMachineClass.instantiate(stateMachine), part);
+            if (stateMachine == null) {
+                member.saveWithoutRules(ScratchMachine.anyService(OutcomeListener.NONE), part);
+            } else {
+                member.save(StateMachineClass.instantiate(stateMachine), part);
+            }
         }
         progress.erase();
         return report.print(file, Backup.summarize(part), options.json(), /* stale= */ true);
@@ -153,7 +179,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
                     allowStale
                             ? "without a quorum, a member that has restarted sends no backup, and users cannot log in:"
                                     + " stop it, and use --data"
-                            : "without a quorum, --allow-stale saves what a survivor has");
+                            : "without a quorum, 'snapshot save --allow-stale' saves what a survivor has");
         }
         return failure;
     }
@@ -184,6 +210,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         progress.erase();
         if (!intact) {
             return report.invalidSnapshot(StateTransfer.WRONG_CHECKSUM);
+        }
+        if (loadsStore && report.read(part, new CompositeStateMachine(records -> {}), false, progress) == null) {
+            return ExitCode.FOUND;
         }
         Backup.Summary summary = Backup.summarize(part);
         long revision = summary.state().revision();

@@ -63,9 +63,10 @@ public record State(Rows rows, long position, int version, long epochMillis) {
         return of(stored.get(HEADER_KEY), Rows.EMPTY.changes(), stored);
     }
 
-    /** Writes a state in memory. */
+    /** Writes the snapshot of a state in memory. That has none of the engine's records. */
     public void writeTo(OutputStream out) throws IOException {
-        PairStream.write(PairStream.allOf(rows.with(HEADER_KEY, null, header())), out, Long.MAX_VALUE);
+        RowCursor pairs = PairStream.allOf(rows.with(HEADER_KEY, null, header()));
+        PairStream.write(() -> TableDatabase.nextExceptRecords(pairs), out, Long.MAX_VALUE);
     }
 
     /** Reads and verifies such a state. */
