@@ -13,14 +13,20 @@ import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.typed.runtime.SnapshotSummarizer;
+import dev.seaworthy.typed.store.TableSummary;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads backups for a command, and reports their content or what is wrong. Methods return exit codes. */
@@ -55,12 +61,32 @@ record BackupReport(CommandSpec spec) {
     int verify(Path file, Path name, ByteProgress progress, boolean skipHashCheck, boolean json) {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         Backup backup = read(file, state, skipHashCheck, progress);
-        return backup == null
-                ? ExitCode.FOUND
-                : print(name, new Backup.Summary(backup, StateSummary.of(state)), json, false);
+        if (backup == null) {
+            return ExitCode.FOUND;
+        }
+        TableSummary tables = new TableSummary();
+        Optional<TableSummary.Totals> service;
+        try (progress) {
+            if (backup.checkpointBytes() > 0) {
+                CheckpointArchive.read(file, backup, tables::addFile, progress);
+            } else if (state.hasApplicationState()) {
+                try (InputStream in = progress.reading("reading the state machine", Backup.openApplication(file))) {
+                    SnapshotSummarizer.read(in, tables);
+                }
+            }
+            service = tables.finish();
+        } catch (IOException | IllegalArgumentException e) {
+            return invalidSnapshot(file + " has a state machine that cannot be read: " + e.getMessage());
+        }
+        return print(name, new Backup.Summary(backup, StateSummary.of(state)), service, json, false);
     }
 
     int print(Path name, Backup.Summary summary, boolean json, boolean stale) {
+        return print(name, summary, Optional.empty(), json, stale);
+    }
+
+    private int print(
+            Path name, Backup.Summary summary, Optional<TableSummary.Totals> service, boolean json, boolean stale) {
         Backup backup = summary.backup();
         StateSummary state = summary.state();
         long bytes = backup.stateBytes() + backup.checkpointBytes();
@@ -83,17 +109,42 @@ record BackupReport(CommandSpec spec) {
                     + (state.hasApplicationState() ? "entry " + backup.last().index() : "revision " + state.revision())
                     + " may be missing");
         }
+        String place = backup.checkpointBytes() > 0 ? "disk" : "memory";
         if (json) {
+            service.ifPresent(it -> addService(found.putObject("service").put("tables", place), it));
             Json.print(out, found);
         } else {
-            out.println(name + ": valid; " + NumberFormats.count(state.keys(), "key") + " at revision "
-                    + state.revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
+            String store = NumberFormats.count(state.keys(), "key") + " at revision " + state.revision();
+            out.println(name + ": valid; "
+                    + service.map(it -> (state.keys() > 0 ? store + " and " : "") + describe(it, place))
+                            .orElse(store + (state.hasApplicationState() ? " and a state machine" : ""))
+                    + ", "
                     + bytes + " bytes, "
                     + (backup.clusterId() == 0
                             ? "from etcd"
                             : "up to entry " + backup.last().index() + " of cluster " + backup.clusterId()));
         }
         return ExitCode.CLEAN;
+    }
+
+    private static void addService(ObjectNode into, TableSummary.Totals service) {
+        into.put("version", service.version())
+                .put("timers", service.timers())
+                .put("suspended", service.isSuspended())
+                .put("digest", HexFormat.of().toHexDigits(service.digest()));
+        ObjectNode rows = into.putObject("rows");
+        service.tables().forEach(rows::put);
+    }
+
+    private static String describe(TableSummary.Totals service, String place) {
+        long rows =
+                service.tables().values().stream().mapToLong(Long::longValue).sum();
+        return (service.isSuspended() ? "a suspended" : "a") + " typed service of version " + service.version()
+                + " from "
+                + place + " with " + NumberFormats.count(rows, "row") + " in "
+                + NumberFormats.count(service.tables().size(), "table") + ", "
+                + NumberFormats.count(service.timers(), "timer") + " and the digest "
+                + HexFormat.of().toHexDigits(service.digest());
     }
 
     /** A file that cannot be opened may well be valid. */

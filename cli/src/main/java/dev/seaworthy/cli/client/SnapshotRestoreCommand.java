@@ -11,18 +11,24 @@ import dev.seaworthy.cli.etcdflags.InitialCluster;
 import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.cli.node.RevisionBump;
 import dev.seaworthy.cli.recovery.RestoreOptions;
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.service.backup.Backup;
-import dev.seaworthy.service.backup.CheckpointArchive;
+import dev.seaworthy.service.backup.BackupContent;
 import dev.seaworthy.service.backup.RestorePlan;
+import dev.seaworthy.service.backup.ScratchFolder;
+import dev.seaworthy.typed.runtime.OutcomeListener;
+import dev.seaworthy.typed.runtime.ScratchMachine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -42,9 +48,13 @@ import picocli.CommandLine.Spec;
                     + "not use both.",
             "With --data-dir, prepare one member, as etcd's command does: run it on each machine with the same "
                     + "file. With --dir, --peers and --clients, create the folders of all members, as 'init' does.",
-            "Backups of groups are restored into the running hosts at --endpoints."
+            "Otherwise, create groups on the running hosts at --endpoints. The backup of a member needs --group and "
+                    + "--hosts for that.",
+            "A typed service can move between members and groups, and between memory and disk."
         })
 final class SnapshotRestoreCommand implements Callable<Integer> {
+    private static final Convertible ANY_SERVICE = ScratchMachine.anyService(OutcomeListener.NONE);
+
     @ParentCommand
     private SnapshotCommand parent;
 
@@ -109,6 +119,19 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     @Option(names = "--skip-hash-check", description = SnapshotCommand.SKIP_HASH_CHECK)
     private boolean skipHashCheck;
 
+    @Option(
+            names = "--tables",
+            paramLabel = "memory|disk",
+            description = "With --dir: where the new members keep the tables of a typed service; default: as in the "
+                    + "backup. Hosts, and members with --data-dir, convert a backup themselves.")
+    private String tables;
+
+    @Option(
+            names = "--suspended",
+            description =
+                    "Start a typed service with its timers and outboxes suspended, until 'seaworthy service resume'.")
+    private boolean suspended;
+
     @Mixin
     private RevisionBump bump;
 
@@ -131,46 +154,87 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
         long layout = Stream.of(folder, peers, clients).filter(Objects::nonNull).count();
         boolean ofOneMember =
                 Stream.of(data, name, initialCluster, token, peerUrls).anyMatch(Objects::nonNull);
-        if (BackupFiles.isAt(file)) {
-            if (layout > 0 || ofOneMember || walDirectory != null || skipHashCheck || bump.amount() > 0) {
-                throw new BadInputException(file + " is a backup of groups: start the hosts, and give only --endpoints,"
-                        + " --group, --hosts, --lost and --replace");
+        if (tables != null && !tables.matches("memory|disk")) {
+            throw new BadInputException("--tables must be memory or disk, not \"" + tables + "\"");
+        } else if (tables != null && folder == null) {
+            throw new BadInputException(
+                    "--tables is only for --dir: hosts, and members with --data-dir, convert a backup themselves");
+        }
+        if (layout == 0 && !ofOneMember && (groups.isGiven() || BackupFiles.isAt(file))) {
+            if (walDirectory != null || skipHashCheck || bump.amount() > 0) {
+                throw new BadInputException("--wal-dir, --skip-hash-check and --bump-revision are not for groups");
             }
             return report.attempt(() -> restoreGroups(report, progress));
+        } else if (Files.isDirectory(file) && BackupFiles.isAt(file)) {
+            throw new BadInputException(
+                    file + " is a backup of groups: start the hosts, and give only --endpoints,"
+                            + " --hosts, --lost and --replace. To restore a typed service to members, name the file of its group");
+        }
+        return report.attempt(() -> {
+            try (ScratchFolder scratch = folder == null ? ScratchFolder.ofSystem() : new ScratchFolder(folder)) {
+                BackupContent content = read(report, scratch, progress);
+                if (content == null) {
+                    return ExitCode.FOUND;
+                } else if (groups.isGiven() || layout != (ofOneMember ? 0 : 3)) {
+                    throw new BadInputException("to restore " + file + " to members, give either --data-dir, or --dir,"
+                            + " --peers and --clients. For a group, give only --endpoints, --group and --hosts");
+                }
+                prepare(content, report);
+                return ofOneMember ? restoreMember(progress) : restoreCluster(content, progress);
+            }
+        });
+    }
+
+    /** Returns null, after reporting the problem, if the file is invalid. */
+    private BackupContent read(BackupReport report, ScratchFolder scratch, ByteProgress progress) throws IOException {
+        if (BackupFiles.isAt(file)) {
+            return BackupContent.ofGroup(
+                    BackupFiles.selectGroup(file, OptionalLong.empty(), progress)
+                            .file(),
+                    scratch,
+                    progress);
         }
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         Backup backup = report.read(file, state, skipHashCheck, progress);
-        if (backup == null) {
-            return ExitCode.FOUND;
-        }
-        if (groups.isGiven() || layout != (ofOneMember ? 0 : 3)) {
-            throw new BadInputException(
-                    file + " is a backup of members: give either --data-dir, or --dir, --peers and --clients");
-        }
+        return backup == null ? null : BackupContent.ofMember(file, backup, state, scratch, progress);
+    }
+
+    /** With --data-dir, the member converts again when it starts, but a backup that does not fit is refused here. */
+    private void prepare(BackupContent content, BackupReport report) {
         if (walDirectory != null && !walDirectory.isEmpty()) {
             report.printError("warning: ignoring --wal-dir: the log is always in the data directory");
         }
-        bump.applyTo(state);
-        StateTransfer.warnOfLargeValues(state, "seaworthy snapshot", options.err());
-        return ofOneMember ? report.attempt(() -> restoreMember(progress)) : restoreCluster(backup, state, progress);
+        boolean toDisk = tables == null ? content.isOnDisk() : tables.equals("disk");
+        try {
+            if (suspended || content.needsConversion(toDisk)) {
+                content.convert(ANY_SERVICE, toDisk, suspended);
+            }
+        } catch (IOException e) {
+            throw new BadInputException(
+                    file + " cannot be " + (suspended ? "suspended: " : "converted: ") + e.getMessage(), e);
+        }
+        bump.applyTo(content.state());
+        StateTransfer.warnOfLargeValues(content.state(), "seaworthy snapshot", options.err());
     }
 
     private int restoreGroups(BackupReport report, ByteProgress progress) throws IOException {
-        try (progress) {
-            BackupFiles files = BackupFiles.verify(file, progress);
+        try (progress;
+                ScratchFolder scratch = ScratchFolder.ofSystem()) {
+            BackupFiles files = groups.upload(Optional.of(ANY_SERVICE).filter(it -> suspended), progress)
+                    .prepare(file, scratch);
             progress.erase();
             return options.run(client -> report.attempt(() -> groups.run(files, client, options, progress)));
         }
     }
 
-    private int restoreCluster(Backup backup, CompositeStateMachine state, ByteProgress progress) {
+    private int restoreCluster(BackupContent content, ByteProgress progress) {
         List<String> commands = StateTransfer.createCluster(
                 folder,
                 peers,
                 clients,
-                FoundingState.restore(state, backup.last()),
-                state,
-                target -> CheckpointArchive.extract(file, backup, target, progress),
+                FoundingState.restore(content.state(), content.last()),
+                content.state(),
+                content::createDatabaseAt,
                 progress);
         progress.erase();
         options.print(Json.object().put("directory", folder.toString()), String.join(System.lineSeparator(), commands));
@@ -186,7 +250,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
         }
         Path directory = data != null ? data : Path.of(Objects.requireNonNullElse(name, "default") + ".etcd");
         try (progress) {
-            RestorePlan.prepare(directory, file, bump.amount(), members, progress);
+            RestorePlan.prepare(
+                    directory, file, digest -> new RestorePlan(digest, bump.amount(), members, suspended), progress);
         }
         options.print(
                 Json.object().put("directory", directory.toString()),

@@ -6,6 +6,7 @@ import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.MemberBootstrap;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.storage.LogStoreKind;
@@ -35,15 +36,16 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
     /**
      * Blocks until the node has its data.
      *
-     * @param onFounding see {@link MemberBootstrap#run(BiConsumer)}
+     * @param onFounding see {@link MemberBootstrap#run(UserMachine, BiConsumer)}
      * @param onSignal ends the process if it is asked to stop in the meantime
      * @throws BadInputException if this node cannot become a member
      */
-    void run(BiConsumer<Path, AuthState> onFounding, Runnable onSignal) throws InterruptedException {
+    void run(UserMachine machine, BiConsumer<Path, AuthState> onFounding, Runnable onSignal)
+            throws InterruptedException {
         ShutdownHook hook = new ShutdownHook(onSignal);
         try {
             new MemberBootstrap(options, address, existing, LogStoreKind.LEVELDB, Optional.empty())
-                    .run(onFounding)
+                    .run(machine, onFounding)
                     .ifPresent(refusal -> {
                         throw new BadInputException(refusal.situation() + ". " + explain(refusal.reason()) + MANUAL);
                     });

@@ -73,15 +73,16 @@ public final class NodeCommand implements Callable<Integer> {
         settings.warnings().forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
         MemoryLimit.ofThisProcess().check().ifPresent(LoggerFactory.getLogger(NodeCommand.class)::warn);
         log.setLevel(settings.logLevel());
+        UserMachine machine = StateMachineClass.instantiate(options.stateMachine);
         if (settings.firstStart().isPresent()) {
             watchInput();
             BiConsumer<Path, AuthState> onFounding =
                     settings.rootPassword().isPresent() ? RootUser::markPending : (data, users) -> {};
-            settings.firstStart().get().run(onFounding, () -> halt(ExitCode.CLEAN));
+            settings.firstStart().get().run(machine, onFounding, () -> halt(ExitCode.CLEAN));
             // A node that has joined knows its id only now.
             settings = options.settings(System.getenv());
         }
-        KvServer server = start(settings, options.stateMachine);
+        KvServer server = start(settings, machine);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "seaworthy-stop"));
         PrintWriter out = spec.commandLine().getOut();
         out.println("node " + server.nodeId() + " serves clients at " + server.clientAddress() + " and members at "
@@ -128,11 +129,10 @@ public final class NodeCommand implements Callable<Integer> {
         return Integer.parseInt(variable.strip());
     }
 
-    private static KvServer start(NodeSettings settings, String stateMachine) {
+    private static KvServer start(NodeSettings settings, UserMachine machine) {
         ServiceOptions options = settings.options();
         ServiceTuning tuning = settings.tuning();
         try {
-            UserMachine machine = StateMachineClass.instantiate(stateMachine);
             if (settings.rootPassword().isPresent()) {
                 RootPassword password = settings.rootPassword().get();
                 return new RootUser(password.origin(), password::read).start(options, tuning, machine);

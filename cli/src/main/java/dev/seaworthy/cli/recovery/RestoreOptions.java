@@ -2,12 +2,15 @@ package dev.seaworthy.cli.recovery;
 
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.GroupRestore;
 import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.repair.GroupUpload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of {@code snapshot restore} for a running cluster of hosts. */
@@ -15,14 +18,14 @@ public final class RestoreOptions {
     @Option(
             names = "--group",
             paramLabel = "ID",
-            description = "For the backup of a group: the id that it gets; default: its own.")
+            description = "The id of the group to create; default: that of a group's backup.")
     private Long groupId;
 
     @Option(
             names = "--hosts",
             paramLabel = "1,2,3",
             split = ",",
-            description = "For backups of groups: the hosts for their replicas; default: those that they had.")
+            description = "The hosts for the replicas of each group; default: those that it had.")
     private List<Long> hostIds;
 
     @Option(
@@ -41,16 +44,35 @@ public final class RestoreOptions {
     @Option(names = "--accept-damaged-database", description = Consent.DAMAGED_DATABASE)
     private boolean acceptDamagedDatabase;
 
+    @Option(
+            names = "--accept-store-loss",
+            description = "Restore the backup of a member into a group without its keys, leases and users.")
+    private boolean acceptStoreLoss;
+
     /** Whether any of the options is given. */
     public boolean isGiven() {
-        return groupId != null || hostIds != null || replace || acceptDamagedDatabase || !lost.isEmpty();
+        return groupId != null
+                || hostIds != null
+                || replace
+                || acceptDamagedDatabase
+                || acceptStoreLoss
+                || !lost.isEmpty();
+    }
+
+    /** See {@link GroupUpload}. */
+    public GroupUpload upload(Optional<Convertible> suspender, ByteProgress progress) {
+        return new GroupUpload(restore(), acceptStoreLoss, suspender, progress);
+    }
+
+    private GroupRestore restore() {
+        return new GroupRestore(groupId, hostIds, replace, lost);
     }
 
     /** Returns the exit code. */
     public int run(BackupFiles files, KvClient client, ClientOptions options, ByteProgress progress)
             throws IOException {
         Terminal terminal = new Terminal(options, progress, Consent.accepting(false, acceptDamagedDatabase));
-        terminal.call(client, hosts -> new GroupRestore(groupId, hostIds, replace, lost).run(files, hosts, terminal));
+        terminal.call(client, hosts -> restore().run(files, hosts, terminal));
         return terminal.finish();
     }
 }

@@ -267,7 +267,8 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
         if (format == DURABLE_FORMAT) {
             throw new IllegalArgumentException(
                     "the cluster's state machine is a DurableStateMachine, but this member's is in"
-                            + " memory: start it with the durable one");
+                            + " memory: start it with the durable one. To move a typed service into memory, restore a"
+                            + " backup; with --dir, add --tables memory");
         } else if (format == FORMAT_WITH_VIEW || format == FORMAT_WITH_OUTCOMES) {
             restored = requireSupported(ApplicationView.read(new DataInputStream(in), format == FORMAT_WITH_OUTCOMES));
         } else {

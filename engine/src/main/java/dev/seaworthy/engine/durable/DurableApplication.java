@@ -141,7 +141,8 @@ public final class DurableApplication implements HostedApplication {
     public void restore(InputStream in) throws IOException {
         if (in.read() != ApplicationStateMachine.DURABLE_FORMAT) {
             throw new IllegalArgumentException("the cluster's state machine is in memory, but this member's is a"
-                    + " DurableStateMachine: move the data to a new cluster instead");
+                    + " DurableStateMachine: move the data to a new cluster instead. For a typed service, restore a"
+                    + " backup; with --dir, add --tables disk");
         }
         long index = new DataInputStream(in).readLong();
         if (index > batches.lastCommand() && !database.isAbandoned()) {

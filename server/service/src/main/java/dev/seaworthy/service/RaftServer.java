@@ -21,12 +21,14 @@ import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.application.MemberListeners;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.RestorePlan;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -313,11 +316,18 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
      * members of a new cluster, and start them as usual: they form the cluster with the backup's state. Their number,
      * ids and addresses need not be the old ones. May be repeated after an interruption.
      *
+     * <p>The backup of a typed service may also be that of a group, and may have had its tables in memory or on disk.
+     * The first start converts it.
+     *
      * @throws IOException if the file cannot be read or is not a valid backup; the directory is then unchanged
      * @throws dev.seaworthy.storage.StoreException if the directory holds data or is in use; it is then unchanged
      */
     public static void restoreBackup(Path file, Path directory) throws IOException {
-        Backup.read(file, null);
+        if (Files.isRegularFile(file) && BackupFiles.isAt(file)) {
+            BackupFiles.selectGroup(file, OptionalLong.empty(), BackupProgress.NONE);
+        } else {
+            Backup.read(file, null);
+        }
         RestorePlan.prepare(directory, file, 0, Optional.empty(), BackupProgress.NONE);
     }
 

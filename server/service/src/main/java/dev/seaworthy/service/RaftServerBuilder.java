@@ -386,7 +386,7 @@ public final class RaftServerBuilder {
         HostPort own = settings.peerAddress();
         try {
             new MemberBootstrap(settings.formation(""), own, settings.joinOnly, logStore, customLogStore)
-                    .run()
+                    .run(machine, (data, users) -> {})
                     .ifPresent(refusal -> {
                         throw new IllegalStateException(refusal.situation() + ". " + explain(refusal.reason(), own));
                     });

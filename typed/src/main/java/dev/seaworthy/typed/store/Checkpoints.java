@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Stateless.
  */
 public final class Checkpoints {
-    private static final String SUFFIX = ".pairs";
+    static final String SUFFIX = ".pairs";
     private static final String DAMAGE = "damage";
     private static final long FILE_BYTES = 16 << 20;
 

@@ -58,6 +58,14 @@ final class PairStream {
         return bytes >= bytesMax;
     }
 
+    /** Whether a stream continues in this format. Consumes nothing. */
+    static boolean isNext(BufferedInputStream in) throws IOException {
+        in.mark(MAGIC.length);
+        boolean matches = Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
+        in.reset();
+        return matches;
+    }
+
     /** The pairs are sound only if this returns. */
     static void read(InputStream stream, BiConsumer<byte[], byte[]> pairs) throws IOException {
         CRC32C checksum = new CRC32C();

@@ -114,6 +114,11 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
         return folder.resolve(groupId == GroupCatalog.GROUP_ID ? "catalog" : "group-" + groupId);
     }
 
+    /** The file that an operator knows, whereas the item may have a converted copy. */
+    Path originOf(Item item) {
+        return Files.isDirectory(path) ? fileOf(path, item.head().groupId()) : path;
+    }
+
     static Path lostMarkerOf(Path folder, long groupId) {
         return folder.resolve("group-" + groupId + ".lost");
     }

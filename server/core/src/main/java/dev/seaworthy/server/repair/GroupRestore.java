@@ -7,6 +7,7 @@ import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,10 +77,11 @@ public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace, Li
                     && hosts.of(present).canElect()) {
                 kept.add(present);
             } else if (present == null || replace || awaitsBackup(present, hosts)) {
-                plan.put(item, target(id, item, catalog, hosts));
+                requireNotDeleted(id, files.originOf(item), catalog);
+                plan.put(item, target(id, Objects.requireNonNullElse(hostIds, item.hosts()), present, hosts, lost));
             } else {
-                throw new StoreException("nothing was changed, because group " + id + " exists: restore " + item.file()
-                        + " with --replace, which deletes its data, or with another --group");
+                throw new StoreException("nothing was changed, because group " + id + " exists: restore "
+                        + files.originOf(item) + " with --replace, which deletes its data, or with another --group");
             }
         }
         // The catalog does not say from which backup they were restored, so success would be a guess.
@@ -101,12 +103,11 @@ public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace, Li
                 && hosts.of(placement).mostRecent().isEmpty();
     }
 
-    private BackupCalls.Target target(long id, BackupFiles.Item item, GroupCatalog catalog, RunningHosts hosts) {
+    private static void requireNotDeleted(long id, Path file, GroupCatalog catalog) {
         if (catalog.isDeleted(id)) {
-            throw new StoreException("nothing was changed, because group " + id + " was deleted: restore " + item.file()
+            throw new StoreException("nothing was changed, because group " + id + " was deleted: restore " + file
                     + " with another --group");
         }
-        return target(id, Objects.requireNonNullElse(hostIds, item.hosts()), catalog.placement(id), hosts, lost);
     }
 
     /** @param present null if the group does not exist */

@@ -4,9 +4,11 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.GroupRecovery;
 import dev.seaworthy.engine.group.ReplicaImage;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
@@ -161,6 +163,23 @@ public final class HostBackups {
     /** Frees the space of an upload that an earlier process did not complete. */
     public void deletePartialUpload() throws IOException {
         Files.deleteIfExists(partialUpload());
+        Directories.delete(conversionFolder());
+    }
+
+    /** Loads a backup into a state machine in memory. One with tables on disk passes through a scratch database. */
+    public ReplicaImage loadInMemory(BackupLoader loader, InputStream backup, StateMachine machine) throws IOException {
+        StateDirectory scratch = new StateDirectory(conversionFolder());
+        scratch.useBudget(space);
+        Directories.delete(conversionFolder());
+        try {
+            return loader.inMemory(backup, machine, scratch);
+        } finally {
+            Directories.delete(conversionFolder());
+        }
+    }
+
+    private Path conversionFolder() {
+        return data.resolve("upload.state");
     }
 
     private Path partialUpload() {

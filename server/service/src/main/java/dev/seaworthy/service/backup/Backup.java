@@ -361,7 +361,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
     }
 
     /** Limits a stream to a number of bytes. */
-    private static final class Limited extends FilterInputStream {
+    static final class Limited extends FilterInputStream {
         private long left;
 
         Limited(InputStream in, long bytes) {

@@ -87,6 +87,11 @@ public final class BackupContent {
         return isOnDisk;
     }
 
+    /** Whether the backup is that of a group. */
+    public boolean isOfGroup() {
+        return ofMember == null;
+    }
+
     /** Whether members need {@link #convert} before they can start with tables in this place. */
     public boolean needsConversion(boolean toDisk) {
         return ofMember == null || state.hasApplicationState() && toDisk != isOnDisk;
@@ -126,9 +131,6 @@ public final class BackupContent {
         if (suspends && !reached.hasOutcomes() && reached.lastCommand() > 0) {
             throw new IOException("its cluster replicates commands, as in release 0.5.0, so it could never be resumed:"
                     + " omit --suspended, or save a backup after the switch to outcomes in docs/embedders/versions.md");
-        } else if (suspends && reached.lastCommand() == 0) {
-            throw new IOException(
-                    "it has no calls of a typed service, so there is nothing to suspend: omit --suspended");
         }
         isOnDisk = toDisk && reached.lastCommand() > 0;
         last = new EntryId(last.term(), Math.max(last.index(), reached.lastCommand()));

@@ -40,7 +40,7 @@ final class BackupFile {
             throw new IOException(file + " is compressed: unpack it first");
         }
         if (head.getLong(0) == GroupBackup.MAGIC) {
-            throw new IOException(file + " is the backup of a group, which only a cluster of hosts can use");
+            throw new IOException(file + " is the backup of a group, which this command cannot use");
         }
         long size = Files.size(file);
         boolean isDatabase = size % BLOCK_BYTES == 0 && !Backup.isOurs(head.getLong(0));

@@ -67,6 +67,23 @@ public final class CheckpointArchive {
         }
     }
 
+    /** Takes the files of a checkpoint. It need not read them to the end. */
+    public interface FileReader {
+        void onFile(String name, InputStream content) throws IOException;
+    }
+
+    /** Reads the files in the checkpoint of a verified backup, without extracting them. */
+    public static void read(Path file, Backup backup, FileReader reader, BackupProgress progress) throws IOException {
+        try (InputStream in =
+                new BufferedInputStream(progress.reading("reading the database", Files.newInputStream(file)))) {
+            for (Manifest.Item item : files(readManifest(in, backup))) {
+                InputStream content = new Backup.Limited(in, item.bytes());
+                reader.onFile(item.name(), content);
+                content.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+    }
+
     private static void extractFile(Manifest.Item item, InputStream in, Path target) throws IOException {
         CRC32C written = new CRC32C();
         try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {

@@ -8,6 +8,7 @@ import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.LogStoreProvider;
@@ -38,14 +39,18 @@ public record MemberBootstrap(
 
     /** Blocks until the member has its data or is refused. Throws what {@link ClusterJoin#run} does. */
     public Optional<Refusal> run() throws IOException, InterruptedException {
-        return run((data, users) -> {});
+        return run(UserMachine.NONE, (data, users) -> {});
     }
 
-    /** @param onFounding adds files to the data of a new cluster with these users, before that is complete */
-    public Optional<Refusal> run(BiConsumer<Path, AuthState> onFounding) throws IOException, InterruptedException {
+    /**
+     * @param machine the code with which the member will start; a restored service gets its tables where that has them
+     * @param onFounding adds files to the data of a new cluster with these users, before that is complete
+     */
+    public Optional<Refusal> run(UserMachine machine, BiConsumer<Path, AuthState> onFounding)
+            throws IOException, InterruptedException {
         BiConsumer<Path, AuthState> afterFormat = onFounding.andThen((data, users) -> moveLog(data));
         if (RestorePlan.isIn(options.data())) {
-            RestorePlan.read(options.data()).form(options, logStore, afterFormat);
+            RestorePlan.read(options.data()).form(options, machine, logStore, afterFormat);
             return Optional.empty();
         }
         if (joinOnly) {

@@ -2,6 +2,7 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.kv.AuthState;
@@ -11,7 +12,9 @@ import dev.seaworthy.node.formation.ClusterFormation;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.recovery.FoundingState;
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
+import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
@@ -33,6 +36,7 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * A backup that waits in an empty data directory, in {@link FormationDirectory#RESTORED}. The members form their
@@ -41,8 +45,9 @@ import java.util.function.BiConsumer;
  * @param digest identifies the content of the backup
  * @param revisionBump what is added to the revision; 0 for nothing
  * @param members replace the initial members of the node's own settings
+ * @param suspended whether a typed service starts with its timers and outboxes suspended
  */
-public record RestorePlan(String digest, long revisionBump, Optional<Members> members) {
+public record RestorePlan(String digest, long revisionBump, Optional<Members> members, boolean suspended) {
     private static final String BACKUP = "backup";
     private static final String PLAN = "plan.properties";
     private static final String PEER = "peer.";
@@ -57,6 +62,12 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
      */
     public static void prepare(
             Path data, Path backup, long revisionBump, Optional<Members> members, BackupProgress progress)
+            throws IOException {
+        prepare(data, backup, digest -> new RestorePlan(digest, revisionBump, members, false), progress);
+    }
+
+    /** The same with the plan for the backup's digest. */
+    public static void prepare(Path data, Path backup, Function<String, RestorePlan> plan, BackupProgress progress)
             throws IOException {
         if (!FormationDirectory.isUnformed(data)) {
             throw notEmpty(data);
@@ -77,7 +88,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
             Directories.sync(folder.resolve(BACKUP));
             Directories.replace(
                     folder.resolve(PLAN),
-                    new RestorePlan(digestOf(secretOf(backup, progress)), revisionBump, members).encode());
+                    plan.apply(digestOf(secretOf(backup, progress))).encode());
             Directories.giveToOwner(data);
         }
     }
@@ -91,6 +102,9 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         Properties plan = new Properties();
         plan.setProperty("digest", digest);
         plan.setProperty("revision-bump", Long.toString(revisionBump));
+        if (suspended) {
+            plan.setProperty("suspended", "true");
+        }
         members.ifPresent(it -> {
             plan.setProperty("self", Long.toString(it.self()));
             plan.setProperty("token", it.token());
@@ -124,7 +138,8 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
                     digest,
                     Long.parseLong(plan.getProperty("revision-bump")),
                     Optional.ofNullable(plan.getProperty("self"))
-                            .map(self -> new Members(Long.parseLong(self), peers, plan.getProperty("token", ""))));
+                            .map(self -> new Members(Long.parseLong(self), peers, plan.getProperty("token", ""))),
+                    plan.containsKey("suspended"));
         } catch (NoSuchFileException | IllegalArgumentException e) {
             throw incomplete(data);
         }
@@ -153,23 +168,69 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         return HexFormat.of().formatHex(Backup.sha256().digest(secret));
     }
 
-    /** Forms the cluster. Throws as {@link ClusterFormation#run} does. */
-    void form(FormationOptions configured, LogStoreKind logStore, BiConsumer<Path, AuthState> afterFormat)
+    /** Forms the cluster, with tables where this machine has them. Throws as {@link ClusterFormation#run} does. */
+    void form(
+            FormationOptions configured,
+            UserMachine machine,
+            LogStoreKind logStore,
+            BiConsumer<Path, AuthState> afterFormat)
             throws IOException, InterruptedException {
         Path file = backupIn(configured.data());
+        try (ScratchFolder scratch = new ScratchFolder(file.getParent())) {
+            BackupContent content = load(file, scratch);
+            String conversion = convert(configured.data(), content, machine);
+            form(applyTo(configured, conversion), content, logStore, afterFormat);
+        }
+    }
+
+    private static BackupContent load(Path file, ScratchFolder scratch) throws IOException {
+        if (BackupFiles.isAt(file)) {
+            return BackupContent.ofGroup(file, scratch, BackupProgress.NONE);
+        }
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         Backup backup = Backup.read(
                 file, state, /* skipChecksum= */ true, secretOf(file, BackupProgress.NONE), BackupProgress.NONE);
+        return BackupContent.ofMember(file, backup, state, scratch, BackupProgress.NONE);
+    }
+
+    /**
+     * Converts before this member promises anything, so that it can still be started with other code after a failure.
+     * Returns what all members must have done alike; empty for nothing.
+     */
+    private String convert(Path data, BackupContent content, UserMachine machine) throws IOException {
+        boolean toDisk = machine instanceof UserMachine.Durable;
+        Optional<Convertible> service = machine.convertible();
+        if (service.isEmpty() && (suspended || content.isOfGroup())) {
+            throw new StoreException(
+                    "the backup in " + data + (suspended ? " is to be suspended" : " is that of a group")
+                            + ", which works only for a typed service: start this member with the service's inMemory() or"
+                            + " onDisk(), without a wrapper");
+        } else if (service.isEmpty() || !suspended && !content.needsConversion(toDisk)) {
+            return "";
+        }
+        FormationDirectory locked = FormationDirectory.open(data);
+        try (locked) {
+            ScratchFolder.deleteLeftovers(backupIn(data).getParent());
+            content.convert(service.get(), toDisk, suspended);
+        } catch (IOException e) {
+            throw new IOException("the backup in " + data + " cannot be converted: " + e.getMessage(), e);
+        }
+        return (toDisk ? "disk" : "memory") + (suspended ? ", suspended" : "");
+    }
+
+    private void form(
+            FormationOptions options,
+            BackupContent content,
+            LogStoreKind logStore,
+            BiConsumer<Path, AuthState> afterFormat)
+            throws IOException, InterruptedException {
+        CompositeStateMachine state = content.state();
         FoundingState.bumpRevision(state, revisionBump);
-        EntryId last = FoundingState.restore(state, backup.last());
+        EntryId last = FoundingState.restore(state, content.last());
         try {
-            ClusterFormation.run(applyTo(configured), (data, identity, initial) -> {
+            ClusterFormation.run(options, (data, identity, initial) -> {
                 new MemberData(identity, initial, last, state)
-                        .writeTo(
-                                data,
-                                logStore,
-                                target -> CheckpointArchive.extract(file, backup, target, BackupProgress.NONE),
-                                BackupProgress.NONE);
+                        .writeTo(data, logStore, content::createDatabaseAt, BackupProgress.NONE);
                 members.ifPresent(it -> new AddressFile(data).write(it.peers()));
                 afterFormat.accept(data, state.store().view().auth());
             });
@@ -182,13 +243,13 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         }
     }
 
-    FormationOptions applyTo(FormationOptions configured) {
+    FormationOptions applyTo(FormationOptions configured, String conversion) {
         MemberList list = members.map(it -> MemberList.of(it.self(), it.peers(), it.token()))
                 .orElse(configured.members());
         long listDigest = new Digest()
                 .add(list.digest())
                 .add(revisionBump)
-                .add(digest.getBytes(StandardCharsets.US_ASCII))
+                .add((digest + conversion).getBytes(StandardCharsets.US_ASCII))
                 .high();
         return new FormationOptions(
                 configured.data(),

@@ -1,6 +1,7 @@
 package dev.seaworthy.service.backup;
 
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Folders;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,8 +9,7 @@ import java.nio.file.Path;
 
 /** A temporary folder that only its owner can read. It is created on its first use. Not thread safe. */
 public final class ScratchFolder implements Closeable {
-    /** The beginning of its name. */
-    static final String PREFIX = "seaworthy-scratch-";
+    private static final String PREFIX = "seaworthy-scratch-";
 
     private final Path parent;
     private Path folder;
@@ -23,6 +23,15 @@ public final class ScratchFolder implements Closeable {
     /** One in the JVM's folder for temporary files. */
     public static ScratchFolder ofSystem() {
         return new ScratchFolder(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** Deletes those of killed processes. No other process may be using this parent. */
+    static void deleteLeftovers(Path parent) throws IOException {
+        for (Path path : Folders.list(parent)) {
+            if (path.getFileName().toString().startsWith(PREFIX)) {
+                Directories.delete(path);
+            }
+        }
     }
 
     /** A path in the folder at which nothing exists. */

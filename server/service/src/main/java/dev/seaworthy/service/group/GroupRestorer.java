@@ -99,9 +99,10 @@ public final class GroupRestorer {
         BackupLoader loader = new BackupLoader(
                 ApplicationLimits.DEFAULT,
                 TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()),
-                acceptsDamagedDatabase);
+                acceptsDamagedDatabase,
+                /* isNewGroup= */ target.replacedVersion() == 0);
         HostBackups.Loader load = backup -> durable == null
-                ? loader.inMemory(backup, newStateMachine(groupId))
+                ? files.loadInMemory(loader, backup, newStateMachine(groupId))
                 : durable.loadBackup(groupId, loader, backup);
         return files.restore(
                 target, upload, load, image -> install(target, image, durable == null ? upload.bytes() : 0));

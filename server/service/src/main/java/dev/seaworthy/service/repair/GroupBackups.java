@@ -9,6 +9,7 @@ import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.backup.ScratchFolder;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
@@ -97,18 +98,29 @@ public final class GroupBackups implements AutoCloseable {
      * @throws IOException also if some groups of a folder were not restored; the message names them
      */
     public void restore(Path backup, IfExists ifExists) throws IOException {
-        restore(backup, new GroupRestore(null, null, ifExists == IfExists.REPLACE, List.of()));
+        restore(backup, new GroupRestore(null, null, ifExists == IfExists.REPLACE, List.of()), false);
     }
 
-    /** Restores a file as the group with this id, on the hosts with these node ids. */
+    /**
+     * Restores a file as the group with this id, on the hosts with these node ids. It may be the backup of a member,
+     * which is first converted in the folder for temporary files. That is refused if it has keys, leases or users.
+     */
     public void restoreAs(Path file, long groupId, List<Long> nodeIds, IfExists ifExists) throws IOException {
-        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE, List.of()));
+        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE, List.of()), false);
     }
 
-    private void restore(Path backup, GroupRestore restore) throws IOException {
-        BackupFiles files = BackupFiles.verify(backup, BackupProgress.NONE);
+    /** As {@link #restoreAs}, but the keys, leases and users in the backup of a member are left out. */
+    public void restoreWithoutStore(Path file, long groupId, List<Long> nodeIds, IfExists ifExists) throws IOException {
+        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE, List.of()), true);
+    }
+
+    private void restore(Path backup, GroupRestore restore, boolean acceptsStoreLoss) throws IOException {
         Outcomes outcomes = new Outcomes();
-        GrpcHostConnection.run(client, hosts, timeout, it -> restore.run(files, it, outcomes));
+        try (ScratchFolder scratch = ScratchFolder.ofSystem()) {
+            BackupFiles files = new GroupUpload(restore, acceptsStoreLoss, Optional.empty(), BackupProgress.NONE)
+                    .prepare(backup, scratch);
+            GrpcHostConnection.run(client, hosts, timeout, it -> restore.run(files, it, outcomes));
+        }
         if (!outcomes.failed.isEmpty()) {
             throw new IOException(
                     "the groups " + outcomes.failed + " were not restored from " + backup + "; the log has the causes");

@@ -72,7 +72,9 @@ class RestorePlanTest {
 
         assertEquals(
                 port,
-                new RestorePlan("", 0, Optional.empty()).applyTo(configured).port());
+                new RestorePlan("", 0, Optional.empty(), false)
+                        .applyTo(configured, "")
+                        .port());
     }
 
     @Test
