@@ -24,13 +24,14 @@ import dev.seaworthy.cli.node.NodeCommand;
 import dev.seaworthy.cli.node.OptionsCommand;
 import dev.seaworthy.cli.node.RecoverCommand;
 import dev.seaworthy.cli.node.StorageCommand;
+import dev.seaworthy.cli.service.ServiceCommand;
 import java.util.List;
 
 /** The subcommands that run and use a cluster, by name, so that a start builds only the one that it needs. */
 final class OperatorCommands {
     /** In the order of the help. */
     static final List<String> NAMES = List.of(("cluster init node put get delete txn watch lease lock elect auth user"
-                    + " role status member transfer group snapshot import recover storage options")
+                    + " role status member transfer group service snapshot import recover storage options")
             .split(" "));
 
     private OperatorCommands() {}
@@ -56,6 +57,7 @@ final class OperatorCommands {
             case "member" -> new MemberCommand();
             case "transfer" -> new TransferCommand();
             case "group" -> new GroupCommand();
+            case "service" -> new ServiceCommand(context);
             case "snapshot" -> new SnapshotCommand(context);
             case "import" -> new ImportCommand(context);
             case "recover" -> new RecoverCommand(context);

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.LoginInterceptor;
+import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -146,15 +149,32 @@ public final class ClientOptions {
                 throw e;
             }
             err().println(command.qualifiedName() + ": "
-                    + TerminalEscaper.inMessages().text(e.getMessage()) + hint(e));
+                    + TerminalEscaper.inMessages().text(e.getMessage()) + hint(e.getMessage()));
             return exitCode(e.kind());
         } catch (IOException e) {
             throw new BadInputException(e.getMessage(), e);
         }
     }
 
-    private static String hint(KvClientException failure) {
-        return failure.getMessage().contains(LoginInterceptor.USER_EMPTY.getDescription())
+    /** Creates a channel to each endpoint, for a client of a state machine. */
+    public List<MemberChannel> connect() {
+        LIBRARY.setLevel(Level.SEVERE);
+        Optional<LoginInterceptor> login = Optional.ofNullable(user).map(LoginInterceptor::new);
+        List<MemberChannel> channels = new ArrayList<>();
+        try {
+            for (HostPort endpoint : endpoints) {
+                channels.add(
+                        new MemberChannel(endpoint.toString(), GrpcEndpoints.connect(endpoint, tls.files(), login)));
+            }
+        } catch (IOException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+        return channels;
+    }
+
+    /** The remedy for a failure with this message, as the end of its line; empty if there is none. */
+    public static String hint(String message) {
+        return message.contains(LoginInterceptor.USER_EMPTY.getDescription())
                 ? ": the cluster wants users to log in; set SEAWORTHY_USER=NAME:PASSWORD"
                 : "";
     }

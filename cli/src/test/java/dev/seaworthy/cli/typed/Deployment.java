@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.AuthUserAddRequest;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.transport.HostPort;
@@ -17,9 +20,11 @@ import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
+import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.Relay;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -30,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -266,5 +272,59 @@ final class Deployment implements AutoCloseable {
             ofHosts.close();
             hosts.close();
         }
+    }
+
+    /** Runs {@code seaworthy service} on this cluster. */
+    Shell.Outcome operate(Object... arguments) {
+        return Shell.run(Stream.of(Stream.of("service"), Stream.of(arguments), selection().stream())
+                .flatMap(it -> it)
+                .map(Object::toString)
+                .toArray(String[]::new));
+    }
+
+    /** The options that select the service. */
+    List<String> selection() {
+        return hosts == null
+                ? List.of("--timeout=2m", "--endpoints=" + endpoints())
+                : List.of("--timeout=2m", "--endpoints=" + endpoints(), "--group=1");
+    }
+
+    HostPort clientAddress(long node) {
+        return hosts == null
+                ? members.server(node).clientAddress().orElseThrow()
+                : hosts.server(node).clientAddress();
+    }
+
+    /** Adds a relay to the nodes that run now. */
+    void addRelay(Relay relay) {
+        if (hosts == null) {
+            members.servers().forEach(it -> it.addLeadershipListener(relay.on(it)));
+        } else {
+            hosts.servers().forEach(it -> it.addLeadershipListeners(relay.on(it.client())));
+        }
+    }
+
+    /**
+     * Lets members require the users root and ann, who may call methods, or bob, who may not. All have the password
+     * secret.
+     */
+    void enableUsers() throws IOException {
+        try (KvClient client = new KvClient(List.of(clientAddress(1)), Optional.empty(), PATIENCE, Optional.empty())) {
+            for (String name : List.of("root", "ann", "bob")) {
+                client.callMutating(
+                        AuthGrpc.getUserAddMethod(),
+                        AuthUserAddRequest.newBuilder()
+                                .setName(name)
+                                .setPassword("secret")
+                                .build());
+            }
+        }
+        Stream.of(
+                        "user grant-role root root",
+                        "role add state-machine",
+                        "user grant-role ann state-machine",
+                        "auth enable")
+                .forEach(it -> Shell.run((it + " --timeout=2m --endpoints=" + endpoints()).split(" "))
+                        .expect(0));
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.typed;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
@@ -20,5 +21,19 @@ final class MetricsPage {
     /** The series that counts the exceptions in clients' calls of a method. */
     static String failuresOf(String method) {
         return "seaworthy_service_call_failures_total{caller=\"client\",cause=\"exception\",method=\"" + method + "\"}";
+    }
+
+    /** The calls of a method that a process has counted. */
+    static long count(HostPort clientAddress, String method, String outcome) {
+        String series = "seaworthy_service_calls_total{method=\"" + method + "\",outcome=\"" + outcome + "\"} ";
+        try {
+            return metrics(clientAddress)
+                    .lines()
+                    .filter(it -> it.startsWith(series))
+                    .mapToLong(it -> (long) Double.parseDouble(it.substring(series.length())))
+                    .sum();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

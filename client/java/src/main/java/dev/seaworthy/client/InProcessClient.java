@@ -19,8 +19,13 @@ public final class InProcessClient {
 
     /** @param timeout for each request, including retries */
     public InProcessClient(MemberChannel member, Duration timeout) {
+        this(List.of(member), timeout);
+    }
+
+    /** The same over connections to several members. */
+    public InProcessClient(List<MemberChannel> members, Duration timeout) {
         this.timeout = timeout;
-        runtime = new ClientRuntime(List.of(member), StateMachineException::new);
+        runtime = new ClientRuntime(members, StateMachineException::new);
         stateMachine = new StateMachineClient(runtime, timeout);
     }
 

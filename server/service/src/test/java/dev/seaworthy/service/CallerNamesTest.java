@@ -13,12 +13,22 @@ import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.TableAccess;
 import dev.seaworthy.typed.Transaction;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,6 +76,10 @@ class CallerNamesTest {
                         new StateMachineClient(optionsOf(server.clientAddress().orElseThrow(), ann))) {
                     assertCaller("ann", handle);
                 }
+                assertEquals(
+                        "\"ann\"\n",
+                        post(server.clientAddress().orElseThrow(), ann, "/service/sign", "")
+                                .body());
             }
         }
     }
@@ -93,6 +107,61 @@ class CallerNamesTest {
                         .contains("only root"));
             }
         }
+    }
+
+    @Test
+    void onlyAdministratorsOfHostsMayUseTables(@TempDir Path home) throws Exception {
+        Certificates authority = new Certificates(home.resolve("ca"));
+        List<TlsFiles> own = new ArrayList<>();
+        for (int id = 1; id <= 2; id++) {
+            own.add(authority
+                    .certificate("host" + id, "ip:127.0.0.1,uri:seaworthy:node:" + id, "-1H")
+                    .withNodeNames());
+        }
+        Service<?> service = Rules.SERVICE.withTableAccess(TableAccess.READ);
+        try (EmbeddedGroupCluster cluster = EmbeddedGroupCluster.start(
+                home.resolve("data"),
+                2,
+                (id, host) -> host.tls(own.get((int) (id - 1)))
+                        .requestTimeout(MINUTE)
+                        .administrators("ops")
+                        .stateMachines(group -> service.inMemory()))) {
+            cluster.server(1).client().createGroup(1, List.of(1L)).join();
+            for (String name : List.of("ann", "ops")) {
+                TlsFiles tls = authority.certificate(name, "", "-1H");
+                try (GroupClient client =
+                        new GroupClient(optionsOf(cluster.server(1).clientAddress(), tls))) {
+                    String reply = text(client.group(1)
+                            .query(bytes("[\"$calls\",[0,true]]"))
+                            .join());
+                    assertEquals(name.equals("ops"), reply.contains("+ok"), reply);
+                }
+                // The second host has no replica, and passes the name on.
+                for (GroupServer host : cluster.servers()) {
+                    assertEquals(
+                            "\"" + name + "\"\n",
+                            post(host.clientAddress(), tls, "/groups/1/service/sign", "")
+                                    .body());
+                    assertEquals(
+                            name.equals("ops") ? 200 : 403,
+                            post(host.clientAddress(), tls, "/groups/1/service/$calls", "[0,true]")
+                                    .statusCode());
+                }
+            }
+        }
+    }
+
+    private static HttpResponse<String> post(HostPort server, TlsFiles tls, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + server + path))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        SSLContext context = ((JdkSslContext) SslContextBuilder.forClient()
+                        .sslProvider(SslProvider.JDK)
+                        .keyManager(tls.certificate().toFile(), tls.key().toFile())
+                        .trustManager(tls.authorities().toFile())
+                        .build())
+                .context();
+        return HttpClient.newBuilder().sslContext(context).build().send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     @Test

@@ -141,6 +141,12 @@ public record Json(String text) {
         return type.cast(Decoder.decode(name, bytes(), 1, Codecs.of(type, name)::read));
     }
 
+    /** The inverse of {@link #as}. */
+    public static Json encode(Record value) {
+        Codec codec = Codecs.of(value.getClass(), "a record");
+        return ofEncoded(new Encoder(1).encode(out -> out.write("a record", codec, value)));
+    }
+
     public byte[] bytes() {
         return text.getBytes(StandardCharsets.UTF_8);
     }

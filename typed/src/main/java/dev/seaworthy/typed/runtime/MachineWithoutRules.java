@@ -1,12 +1,11 @@
 package dev.seaworthy.typed.runtime;
 
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.IncompatibleStateException;
-import java.util.function.Consumer;
 
 /** What the state machines of tools share: they accept every version and outcomes, and run no call. */
 abstract class MachineWithoutRules implements InMemoryStateMachine, EvaluatingHandler, Evaluator {
@@ -64,12 +63,12 @@ abstract class MachineWithoutRules implements InMemoryStateMachine, EvaluatingHa
     }
 
     @Override
-    public Evaluator.Batch begin(Evaluator.Basis basis, Consumer<CallFailure> failures) {
+    public Evaluator.Batch begin(Evaluator.Basis basis, EvaluationListener listener) {
         throw noRules();
     }
 
     @Override
-    public Evaluator.Query prepare(byte[] query, Consumer<CallFailure> failures) {
+    public Evaluator.Query prepare(byte[] query, EvaluationListener listener) {
         throw noRules();
     }
 

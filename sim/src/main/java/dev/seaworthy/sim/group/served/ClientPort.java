@@ -187,7 +187,7 @@ public final class ClientPort {
                 .submit(
                         groupId,
                         request,
-                        "",
+                        Principal.ANONYMOUS,
                         reply -> end.accept(charge(groupId, true, reply, it -> it.result().length)));
     }
 

@@ -1,0 +1,76 @@
+package dev.seaworthy.cli.service;
+
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.InProcessClient;
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.service.application.JsonCaller;
+import dev.seaworthy.typed.codec.Fields;
+import dev.seaworthy.typed.codec.Json;
+import dev.seaworthy.typed.runtime.StateInspector;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** A service in a running cluster. Its methods throw {@link ServiceFailure}. */
+final class RunningService implements ServiceReading {
+    private final StateMachineHandle handle;
+    private final JsonCaller caller;
+    private final Runnable close;
+
+    RunningService(ClientOptions options, OptionalLong group) {
+        if (group.isPresent()) {
+            GroupClient hosts = InProcessClient.ofHosts(options.connect(), options.timeout());
+            handle = hosts.group(group.getAsLong());
+            close = () -> InProcessClient.shutdown(hosts);
+        } else {
+            StateMachineClient members = new InProcessClient(options.connect(), options.timeout()).stateMachine();
+            handle = members;
+            close = members::close;
+        }
+        caller = new JsonCaller(handle, null);
+    }
+
+    StateMachineHandle handle() {
+        return handle;
+    }
+
+    /** Calls a method of either kind. The arguments are those of {@link Json#of}. */
+    Json call(String method, String key, List<?> arguments) {
+        return ServiceFailure.resultOf(caller.call(method, Json.of(arguments).text(), key));
+    }
+
+    Json query(String method, Object... arguments) {
+        return ServiceFailure.resultOf(
+                caller.query(method, Json.of(List.of(arguments)).text()));
+    }
+
+    /** Executes a command when the cluster has this version. */
+    void execute(int version, String method, Object... arguments) {
+        ServiceFailure.resultOf(
+                caller.execute(method, Json.of(List.of(arguments)).text(), null, version));
+    }
+
+    @Override
+    public Json describe() {
+        return query("$describe");
+    }
+
+    @Override
+    public StateInspector.Page scan(Json request) {
+        Fields page = new Fields("the page", query("$scan", request));
+        return new StateInspector.Page(
+                page.get("items").elements("the items"),
+                page.find("next", String.class).orElse(null));
+    }
+
+    @Override
+    public List<Json> calls(long after, boolean onlyFailed) {
+        return query("$calls", after, onlyFailed).elements("the calls");
+    }
+
+    @Override
+    public void close() {
+        close.run();
+    }
+}

@@ -1,0 +1,160 @@
+package dev.seaworthy.cli.typed;
+
+import static dev.seaworthy.cli.typed.OperatedServiceTest.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.seaworthy.cli.typed.Deployment.Kind;
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.node.transport.HostPort;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Calls the methods of a service over HTTP. */
+@Tag("e2e")
+@Timeout(180)
+class ServiceHttpTest {
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @TempDir
+    Path home;
+
+    /** The status and the body, with single quotes. */
+    private String post(String url, String body, String... headers) throws Exception {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(url)).POST(HttpRequest.BodyPublishers.ofString(json(body)));
+        return send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    private String send(HttpRequest.Builder request) throws Exception {
+        HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body().strip().replace('"', '\'');
+    }
+
+    private static void assertBegins(String expected, String actual) {
+        assertTrue(actual.startsWith(expected), actual);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBERS_IN_MEMORY", "HOSTS_ON_DISK"})
+    void followerServesMethodsWithFittingStatuses(Kind kind) throws Exception {
+        try (Deployment cluster = new Deployment(kind, home, 3, Library.Rules.CLOSED)) {
+            long leader = cluster.leader();
+            String path = kind.hasHosts() ? "/groups/1/service/" : "/service/";
+            String server = "http://" + cluster.clientAddress(leader % 3 + 1);
+            String url = server + path;
+            String emma = "['ann','Emma',7,'P1D']";
+            assertEquals("200 1", post(url + "lend", emma, "Idempotency-Key", "k"));
+            assertEquals("200 1", post(url + "lend", "\uFEFF" + emma, "Idempotency-Key", "\"k\""));
+            assertEquals("200 [1]", post(url + "loansOf", "['ann']"));
+            assertEquals("200 'anonymous'", post(url + "sign", ""));
+            assertEquals("200 'anonymous'", post("http://" + cluster.clientAddress(leader) + path + "sign", ""));
+            assertEquals("422 {'error':'OnLoan','message':'OnLoan','detail':1}", post(url + "lend", emma));
+            assertBegins("422 {'error':'IdempotencyKeyInUse'", post(url + "divide", "[1]", "Idempotency-Key", "k"));
+            assertBegins(
+                    "500 {'error':'CallFailed','message':'it threw java.lang.Arithmetic", post(url + "divide", "[0]"));
+            for (String body : List.of(
+                    "['1']",
+                    "[1,2]",
+                    "{}",
+                    "[1",
+                    "[1],0,0,{'for':{'name':'root'}}",
+                    "[".repeat(500) + "]".repeat(500),
+                    "[".repeat(100_000))) {
+                assertBegins("400 {'error':'InvalidInput'", post(url + "divide", body));
+            }
+            for (int megabytes : List.of(2, 4)) {
+                assertBegins(
+                        "413 {'error':'TooLarge'", post(url + "loansOf", "['" + "x".repeat(megabytes << 20) + "']"));
+            }
+            for (String method : List.of("remind", "other", "$receive", "$channels", "$fillIndex")) {
+                assertBegins("404 {'error':'NotFound'", post(url + method, "[1]"));
+            }
+            assertBegins("404 {'error':'NotFound'", post(server + "/groups/9/service/sign", ""));
+            assertBegins("403 {'error':'AccessDenied'", post(url + "$scan", "[{'table':'loans'}]"));
+            assertBegins("405", send(HttpRequest.newBuilder(URI.create(url + "sign"))));
+
+            JsonNode api =
+                    new ObjectMapper().readTree(URI.create(url + "openapi.json").toURL());
+            assertEquals(api, cluster.operate("describe", "--openapi").json());
+            assertEquals(5, api.get("paths").size());
+            assertEquals(
+                    json(
+                            "[{'type':'string'},{'type':'string'},{'type':'integer','format':'int32'},{'type':'string','format':'duration'}]"),
+                    api.get("paths")
+                            .get(path + "lend")
+                            .at("/post/requestBody/content/application~1json/schema/prefixItems")
+                            .toString());
+        }
+    }
+
+    @Test
+    void callHasTheNameAndTheRightsOfItsUser() throws Exception {
+        try (Deployment cluster = new Deployment(Kind.MEMBERS_IN_MEMORY, home, 3, Library.Rules.OPEN)) {
+            cluster.enableUsers();
+            String server = "http://" + cluster.clientAddress(cluster.leader() % 3 + 1);
+            Map<String, String> tokens = new HashMap<>();
+            for (String user : List.of("root", "ann", "bob")) {
+                String answer = post(server + "/v3/auth/authenticate", "{'name':'" + user + "','password':'secret'}");
+                tokens.put(user, answer.replaceFirst(".*'token':'([^']+)'.*", "$1"));
+            }
+            String url = server + "/service/";
+            String row = "[{'table':'loans','key':1,'value':{'reader':'a','book':'b','days':1}}]";
+            assertBegins("401", post(url + "sign", ""));
+            assertBegins("401", send(HttpRequest.newBuilder(URI.create(url + "openapi.json"))));
+            assertBegins("401", post(url + "sign", "", "Authorization", "wrong"));
+            assertBegins("403", post(url + "sign", "", "Authorization", tokens.get("bob")));
+            assertEquals("200 'ann'", post(url + "sign", "", "Authorization", "Bearer " + tokens.get("ann")));
+            assertBegins("403", post(url + "$correct", row, "Authorization", tokens.get("ann")));
+            assertBegins("403", post(url + "$scan", "[{'table':'loans'}]", "Authorization", tokens.get("ann")));
+            assertEquals("200 {}", post(url + "$correct", row, "Authorization", tokens.get("root")));
+
+            try (StateMachineClient ann =
+                    new StateMachineClient(cluster.members.connectOptions().withUser("ann", "secret"))) {
+                byte[] asRoot = json("['sign',[],0,0,{'for':{'name':'root'}}]").getBytes(StandardCharsets.UTF_8);
+                assertTrue(new String(ann.execute(asRoot).join(), StandardCharsets.UTF_8).contains("only a server"));
+            }
+        }
+    }
+
+    @Test
+    void onlyTheServersOwnPageMayRead() throws Exception {
+        try (Deployment cluster = new Deployment(Kind.MEMBERS_IN_MEMORY, home, 1, Library.Rules.OPEN)) {
+            HostPort address = cluster.clientAddress(1);
+            String own = "http://" + address;
+            assertBegins("200", post(own + "/service/$describe", "", "Origin", own));
+            for (String method : List.of("sign", "loansOf", "$correct", "$suspend")) {
+                assertBegins("403", post(own + "/service/" + method, "", "Origin", own));
+            }
+            for (String origin : List.of("http://other.example", "null", "http://" + address.host() + ":1")) {
+                assertBegins("403", post(own + "/service/$describe", "", "Origin", origin));
+            }
+            // As a browser sends it after another site has pointed its name at this address.
+            try (Socket socket = new Socket(address.host(), address.port())) {
+                socket.getOutputStream()
+                        .write(("POST /service/$describe HTTP/1.1\r\nHost: other.example\r\n"
+                                        + "Origin: http://other.example\r\nConnection: close\r\n\r\n")
+                                .getBytes(StandardCharsets.US_ASCII));
+                assertBegins(
+                        "HTTP/1.1 403", new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.seaworthy.cli.typed;
+
+import static dev.seaworthy.cli.typed.OperatedServiceTest.assertFails;
+import static dev.seaworthy.cli.typed.OperatedServiceTest.json;
+import static dev.seaworthy.cli.typed.OperatedServiceTest.lines;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.typed.Deployment.Kind;
+import dev.seaworthy.typed.Index;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.TableAccess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code seaworthy service export} and {@code import}. */
+@Tag("e2e")
+@Timeout(180)
+class ServiceImportTest {
+    @TempDir
+    Path home;
+
+    private Deployment start(Kind kind, Service<?> service) throws IOException {
+        return new Deployment(kind, Files.createTempDirectory(home, "data"), 1, service);
+    }
+
+    private static String loan(long id, String book) {
+        return json("{'table':'loans','key':" + id + ",'value':{'book':'" + book + "','days':7,'reader':'Zoë'}}");
+    }
+
+    private static List<String> loans(int count) {
+        return LongStream.rangeClosed(1, count)
+                .mapToObj(it -> loan(it, "book " + it))
+                .collect(Collectors.toList());
+    }
+
+    private Path write(List<String> lines) throws IOException {
+        return Files.write(Files.createTempFile(home, "rows", ".jsonl"), lines);
+    }
+
+    private List<String> export(Deployment cluster, String name) throws IOException {
+        cluster.operate("export", home.resolve(name)).expect(0);
+        assertFalse(Files.exists(home.resolve(name + ".export")));
+        return Files.readAllLines(home.resolve(name));
+    }
+
+    @Test
+    void importRestoresRowsIdsTimersKeysAndOutboxes() throws Exception {
+        List<String> exported;
+        try (Deployment old = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            old.operate("call", "lend", "ann", "Emma", 0, "PT0S").expect(0);
+            old.operate("call", "lend", json("'\\ud800'"), "Dune", 7, "P1D", "--idempotency-key=k")
+                    .expect(0);
+            old.operate("call", "shelve", json("{'room':'','place':{'floor':'LOWER','shelf':1}}"), json("'1.50'"))
+                    .expect(0);
+            Deployment.await(() -> !lines(old.operate("timers")).isEmpty());
+            exported = export(old, "first");
+        }
+        assertEquals(
+                List.of(
+                        "table",
+                        "table",
+                        "table",
+                        "outbox",
+                        "outbox",
+                        "outbox",
+                        "sequence",
+                        "idempotencyKey",
+                        "timer",
+                        "timer"),
+                exported.stream().map(it -> it.split("\"", 3)[1]).toList());
+        try (Deployment next = start(Kind.HOSTS_ON_DISK, Library.Rules.OPEN)) {
+            assertEquals(List.of("imported 10 lines"), lines(next.operate("import", home.resolve("first"))));
+            assertEquals(exported, export(next, "second"));
+            assertFalse(
+                    next.operate("describe", "--json").json().get("suspended").asBoolean());
+            assertFails(
+                    2, "line 4: this service has used its outbox mails", next.operate("import", home.resolve("first")));
+
+            assertEquals(
+                    List.of("2"),
+                    lines(next.operate("call", "lend", json("'\\ud800'"), "Dune", 7, "P1D", "--idempotency-key=k")));
+            assertEquals(List.of("3"), lines(next.operate("call", "lend", "ann", "Ada", 7, "P1D")));
+            assertEquals(List.of("[1,3]"), lines(next.operate("call", "loansOf", "ann")));
+
+            String overdue = json("{'timer':'x','due':'2020-01-01T00:00:00Z','method':'remind','arguments':[3]}");
+            next.operate("import", write(List.of(overdue)), "--suspended").expect(0);
+            assertTrue(
+                    next.operate("describe", "--json").json().get("suspended").asBoolean());
+            next.operate("resume").expect(0);
+            Deployment.await(() -> next.operate("scan", "loans", "--key=3")
+                            .json()
+                            .at("/value/days")
+                            .asInt()
+                    == 4);
+        }
+    }
+
+    @Test
+    void badLineIsNamedBeforeAnythingIsWritten() throws Exception {
+        Map<String, String> problems = Map.of(
+                loan(1, "other"),
+                "line 1 has the same key",
+                loan(9_000, "book 2"),
+                "line 2 has the same key",
+                loan(9_000, "x").replace("days", "weeks"),
+                "table loans.value has the unknown component weeks",
+                loan(9_000, "x").replace("loans", "books"),
+                "the service has no table books",
+                loan(9_000, "x").replace("value", "valeu"),
+                "the item has the unknown field valeu",
+                loan(9_000, "x").replace("}}", "}"),
+                "this is not valid JSON",
+                json("{'timer':'x','due':'soon','method':'remind','arguments':[3]}"),
+                "the field due is no valid Instant",
+                "17",
+                "an item must be a JSON object");
+        try (Deployment cluster = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            for (Map.Entry<String, String> problem : problems.entrySet()) {
+                List<String> lines = loans(1_600);
+                lines.add(1_500, problem.getKey());
+                assertFails(2, "line 1501: " + problem.getValue(), cluster.operate("import", write(lines)));
+            }
+            Path latin = Files.write(home.resolve("latin"), loans(2), StandardCharsets.ISO_8859_1);
+            assertFails(2, "line 1: this is not UTF-8", cluster.operate("import", latin));
+            cluster.operate("import", write(loans(5)), "--check").expect(0);
+            assertEquals(List.of(), lines(cluster.operate("scan", "loans")));
+        }
+    }
+
+    @Test
+    void editedFilesAreReadLikeCleanOnes() throws Exception {
+        String clean = String.join("\n", loans(2));
+        try (Deployment cluster = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            for (byte[] saved : List.of(
+                    ("\uFEFF" + clean.replace("\n", " \r\n\r\n")).getBytes(StandardCharsets.UTF_8),
+                    ("\uFEFF" + clean).getBytes(StandardCharsets.UTF_16LE),
+                    clean.replace("\n", "\r").replace(",", ",\n\t").getBytes(StandardCharsets.UTF_8),
+                    ("[" + clean.replace("\n", ",") + "]").getBytes(StandardCharsets.UTF_8))) {
+                cluster.operate("import", Files.write(home.resolve("saved"), saved))
+                        .expect(0);
+                assertEquals(
+                        loans(2), cluster.operate("scan", "loans").out().lines().toList());
+                cluster.operate("delete", "loans", 1).expect(0);
+            }
+        }
+    }
+
+    @Test
+    void interruptedImportContinuesWithItsTimersSuspendedMeanwhile() throws Exception {
+        // The index sees the last row once in the check, and fails when it is to be written.
+        AtomicInteger seen = new AtomicInteger();
+        Index<Boolean, Long, Library.Loan> faulty = Library.Rules.LOANS.index("faulty", Boolean.class, it -> {
+            if (it.book().equals("book 2500") && seen.incrementAndGet() == 3) {
+                throw new IllegalStateException("interrupted");
+            }
+            return true;
+        });
+        List<String> lines = loans(2_500);
+        lines.add(0, json("{'timer':'x','due':'2020-01-01T00:00:00Z','method':'remind','arguments':[2500]}"));
+        Path file = write(lines);
+        try (Deployment cluster = start(
+                Kind.MEMBERS_ON_DISK,
+                Service.of(Library.class, Library.Rules::new, faulty).withTableAccess(TableAccess.WRITE))) {
+            assertFails(2, "stopped at lines 2001 to 2501", cluster.operate("import", file));
+            cluster.restartAll();
+            cluster.operate("delete", "loans", 1).expect(0);
+            assertTrue(cluster.operate("import", file).expect(0).err().contains("continuing after 2,000 lines"));
+            assertEquals(2_499, lines(cluster.operate("scan", "loans")).size());
+            Deployment.await(() -> cluster.operate("scan", "loans", "--key=2500")
+                            .json()
+                            .at("/value/days")
+                            .asInt()
+                    == 4);
+            assertEquals(List.of(), lines(cluster.operate("timers")));
+        }
+    }
+
+    @Test
+    void killedExportContinuesWithTheStateThatItBeganWith() throws Exception {
+        String padding = "x".repeat(7_000);
+        List<String> rows = LongStream.rangeClosed(1, 6_000)
+                .mapToObj(it -> json("{'table':'slots','key':{'place':{'floor':'LOWER','shelf':" + it + "},'room':'"
+                        + padding + "'},'value':'1'}"))
+                .toList();
+        Path file = home.resolve("export");
+        try (Deployment cluster = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            cluster.operate("import", write(rows)).expect(0);
+            Process first = Shell.process(
+                            "service", "export", file.toString(), "--timeout=2m", "--endpoints=" + cluster.endpoints())
+                    .start();
+            Deployment.await(() -> Files.exists(home.resolve("export.export/position")) || !first.isAlive());
+            first.destroyForcibly().waitFor();
+            assumeTrue(Files.notExists(file), "the export has ended before it was killed");
+            cluster.operate("call", "lend", "ann", "Emma", 7, "P1D").expect(0);
+            assertTrue(cluster.operate("export", file).expect(0).err().contains("continuing after"));
+            assertEquals(rows, Files.readAllLines(file));
+        }
+        assertFails(2, "exists already", Shell.run("service", "export", file.toString()));
+    }
+}
