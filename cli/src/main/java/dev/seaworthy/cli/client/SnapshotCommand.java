@@ -113,7 +113,8 @@ public final class SnapshotCommand implements Runnable {
             name = "verify",
             mixinStandardHelpOptions = true,
             description = "Read and verify every byte of a file written by 'snapshot save' or 'etcdctl snapshot save', "
-                    + "or of etcd's member/snap/db. Loads the store, and needs a heap of its size.")
+                    + "or of etcd's member/snap/db. Loads the store, and needs a heap of its size. Counts the rows of "
+                    + "a member's typed service, and prints their digest.")
     int verify(
             @Parameters(paramLabel = "FILE", description = "The file, or the folder of --all-groups.") Path file,
             @Option(names = "--skip-hash-check", description = SKIP_HASH_CHECK) boolean skipHashCheck,

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
@@ -71,7 +72,9 @@ public final class StoredService implements AutoCloseable {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             why = cause instanceof IncompatibleStateException ? cause.getMessage() : why;
         }
-        return why != null && why.contains(source.toString()) ? why : source + " cannot be read: " + why;
+        String message = why != null && why.contains(source.toString()) ? why : source + " cannot be read: " + why;
+        boolean namesRemedy = failure instanceof StoreException || !Objects.equals(why, failure.getMessage());
+        return namesRemedy ? message : message + ". Name an intact backup or the stopped data directory of a service";
     }
 
     /** Valid until this is closed. */

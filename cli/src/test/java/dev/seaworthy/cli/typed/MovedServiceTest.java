@@ -16,9 +16,12 @@ import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.durable.DurableLimits;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.ApiOptions;
+import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
@@ -40,6 +43,7 @@ import dev.seaworthy.typed.runtime.OutcomeListener;
 import dev.seaworthy.typed.runtime.ScratchMachine;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -354,6 +358,64 @@ class MovedServiceTest {
             groups.save(8, home.resolve("again"));
         }
         assertSameState(backup, home.resolve("again"), false);
+    }
+
+    private static final class Counter implements StateMachine {
+        private int count;
+
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            return new byte[] {(byte) ++count};
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return new byte[] {(byte) count};
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            int captured = count;
+            return out -> out.write(captured);
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            count = in.read();
+        }
+    }
+
+    @Test
+    void stateMachineOfBytesMovesOnlyIntoAGroup() throws Exception {
+        Path backup = home.resolve("backup");
+        Path data;
+        try (EmbeddedCluster old =
+                EmbeddedCluster.start(home.resolve("old"), 1, (id, it) -> it.stateMachine(new Counter()))) {
+            old.server(1).execute(new byte[1]).join();
+            old.server(1).saveBackup(backup);
+            data = old.directory(1);
+        }
+        assertTrue(snapshot("verify", backup).expect(0).out().contains("and a state machine"));
+        assertRefused("--state-machine", snapshot("save", home.resolve("stale"), "--allow-stale", "--data", data));
+        assertRefused(
+                "not the state of a typed service",
+                snapshot("restore", backup, "--data-dir", home.resolve("new"), "--suspended"));
+        try (EmbeddedGroupCluster hosts = EmbeddedGroupCluster.start(
+                        home.resolve("hosts"), 1, (id, it) -> it.stateMachines(group -> new Counter()));
+                GroupBackups groups = new GroupBackups(hosts.connectOptions());
+                GroupClient client = new GroupClient(hosts.connectOptions().withTimeout(Duration.ofMinutes(1)))) {
+            groups.restoreAs(backup, GROUP, List.of(1L), GroupBackups.IfExists.REFUSE);
+            assertArrayEquals(
+                    new byte[] {2}, client.group(GROUP).execute(new byte[1]).join());
+            groups.save(GROUP, home.resolve("of-group"));
+        }
+        assertRefused(
+                "not the state of a typed service",
+                snapshot("restore", home.resolve("of-group"), "--data-dir", home.resolve("new")));
+    }
+
+    private static void assertRefused(String reason, Shell.Outcome outcome) {
+        assertTrue(outcome.expect(2).err().contains(reason), outcome::err);
     }
 
     @Test

@@ -130,6 +130,27 @@ class StoredServiceTest {
         assertTrue(Directories.isEmpty(home.resolve("scratch")));
     }
 
+    /** Without the rules, the whole database would be given up, although they can salvage most of it. */
+    @Test
+    void damagedDatabaseIsNotGivenUpWithoutTheRules() throws Exception {
+        Path data = home.resolve("data");
+        try (Deployment old =
+                new Deployment(Deployment.Kind.MEMBERS_ON_DISK, home.resolve("old"), 1, Notes.Rules.SERVICE)) {
+            old.client(Notes.class).blocking().write("tea", DAY);
+            old.members.server(1).saveBackup(home.resolve("backup"));
+        }
+        snapshot("restore", home.resolve("backup"), "--dir", data, "--peers=1=127.0.0.1:1", "--clients=1=127.0.0.1:2")
+                .expect(0);
+        data = data.resolve("node-1/data");
+        Files.write(data.resolve("state/current/00000001.pairs"), new byte[10]);
+        assertRefused("--state-machine", data, OptionalLong.empty());
+        String refusal = snapshot(
+                        "save", home.resolve("stale"), "--allow-stale", "--data", data, "--accept-damaged-database")
+                .expect(2)
+                .err();
+        assertTrue(refusal.contains("--state-machine"), refusal);
+    }
+
     @Test
     void sourceWithoutAServiceIsRefused() throws Exception {
         Path backup = home.resolve("backup");

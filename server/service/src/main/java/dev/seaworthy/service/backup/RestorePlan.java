@@ -203,8 +203,8 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         if (service.isEmpty() && (suspended || content.isOfGroup())) {
             throw new StoreException(
                     "the backup in " + data + (suspended ? " is to be suspended" : " is that of a group")
-                            + ", which works only for a typed service: start this member with the service's inMemory() or"
-                            + " onDisk(), without a wrapper");
+                            + ", which works only for a typed service: start this member with the service's"
+                            + " inMemory() or onDisk(), without a wrapper");
         } else if (service.isEmpty() || !suspended && !content.needsConversion(toDisk)) {
             return "";
         }
