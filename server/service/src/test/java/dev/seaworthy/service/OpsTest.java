@@ -312,8 +312,8 @@ class OpsTest {
         TreeSet<String> named = names("`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=[^|\\n]* \\|$)", page);
         // GroupServerTest checks those of a host of many groups.
         named.removeIf(name -> name.startsWith("seaworthy_host_"));
-        // ServiceStatusTest checks those of a typed service.
-        named.removeAll(Set.of("seaworthy_application_has_outcomes", "seaworthy_service_call_failures_total"));
+        // ServiceStatusTest and OperatedServiceTest check those of a typed service.
+        named.removeIf(name -> name.startsWith("seaworthy_service_") || name.equals("seaworthy_application_has_outcomes"));
         // DegradedDatabaseTest checks that of a durable state machine.
         named.remove("seaworthy_durable_damaged_total");
         // The scheduler of backups reports these.
