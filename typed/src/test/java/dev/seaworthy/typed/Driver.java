@@ -118,7 +118,9 @@ final class Driver implements StateMachineHandle, CommandContext {
             if (machine instanceof DurableStateMachine database) {
                 database.commit(0, new byte[] {42});
             }
-            return machine.query(query);
+            return hasOutcomes
+                    ? Evaluator.of(machine).prepare(query, failure -> {}).answer()
+                    : machine.query(query);
         });
     }
 

@@ -15,7 +15,8 @@ import picocli.CommandLine.ParentCommand;
         name = "calls",
         description = {
             "Print the recent commands and timers, with the rows that they have changed.",
-            "A process remembers up to 1,000 calls and 1,000 failures since its start. A stopped directory has those that "
+            "A process remembers up to 1,000 calls and 1,000 failures since its start."
+                    + " A stopped directory has those that "
                     + "its snapshot or database lacks."
         })
 final class CallsCommand implements Callable<Integer> {

@@ -31,7 +31,8 @@ import picocli.CommandLine.ParentCommand;
         name = "export",
         description = {
             "Write all rows, sequences, timers, idempotency keys and outboxes to FILE, as one JSON object per line.",
-            "A running service is exported from a backup, so the file is one point in time. If the command is interrupted, "
+            "A running service is exported from a backup, so the file is one point in time."
+                    + " If the command is interrupted, "
                     + "repeat it to continue."
         })
 final class ExportCommand implements Callable<Integer> {

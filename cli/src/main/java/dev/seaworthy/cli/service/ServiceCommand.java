@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
         name = "service",
         description = {
             "Look at the data of a typed service, call its methods, correct a row, or move the data.",
-            "Keys, values and arguments are JSON; a plain word counts as a string. Lists are printed as one JSON object per line."
+            "Keys, values and arguments are JSON; a plain word counts as a string."
+                    + " Lists are printed as one JSON object per line."
         },
         subcommands = {
             DescribeCommand.class,
@@ -31,9 +32,9 @@ import picocli.CommandLine.Spec;
             ServiceImportCommand.class
         },
         commandListHeading = "%nCommands:%n",
-        footer =
-                "0 success; 1 a business error, a failed call, or a condition that does not hold; 2 refused; 3 unknown: the"
-                        + " change may have been made; 4 not done: no replica can be reached, or none leads.")
+        footer = "0 success; 1 a business error, a failed call, or a condition that does not hold;"
+                + " 2 refused; 3 unknown: the"
+                + " change may have been made; 4 not done: no replica can be reached, or none leads.")
 public final class ServiceCommand implements Runnable {
     private static final String IF = "Only if the row still has this value.";
 

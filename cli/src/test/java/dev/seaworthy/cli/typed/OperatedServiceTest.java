@@ -163,10 +163,9 @@ class OperatedServiceTest {
                     List.of("{'sequence':2,'event':{'book':'Dune','days':7,'reader':'ann\\u001B[2J'}}"),
                     lines(cluster.operate("follow", "lent", "--sequence=2", "--count=1")));
             assertFails(2, "no topic sold; it has lent", cluster.operate("follow", "sold"));
-            assertTrue(
-                    lines(cluster.operate("describe"))
-                            .contains(
-                                    "  slots (3 rows): {place: {floor: UPPER | LOWER, shelf: Integer}, room: String} -> BigDecimal"));
+            assertTrue(lines(cluster.operate("describe"))
+                    .contains("  slots (3 rows): {place: {floor: UPPER | LOWER, shelf: Integer},"
+                            + " room: String} -> BigDecimal"));
 
             Path backup = home.resolve("backup");
             Shell.run("snapshot", "save", backup.toString(), "--endpoints=" + cluster.endpoints())
@@ -191,8 +190,8 @@ class OperatedServiceTest {
                         json("{'room':'a','place':{'floor':'LOWER','shelf':0}}"))));
         assertEquals(List.of(), scan(source, "slots", "--prefix", json("{'room':''}")));
         assertEquals(
-                List.of(
-                        "{'indexKey':'Dune','table':'loans','key':2,'value':{'book':'Dune','days':7,'reader':'ann\\u001B[2J'}}"),
+                List.of("{'indexKey':'Dune','table':'loans','key':2,"
+                        + "'value':{'book':'Dune','days':7,'reader':'ann\\u001B[2J'}}"),
                 scan(source, "loans.byBook", "--limit=1"));
         assertEquals(
                 List.of("{'indexKey':'bob','table':'loans','key':1,'value':{'book':'Emma','days':7,'reader':'bob'}}"),

@@ -96,8 +96,8 @@ class ServiceHttpTest {
             assertEquals(api, cluster.operate("describe", "--openapi").json());
             assertEquals(5, api.get("paths").size());
             assertEquals(
-                    json(
-                            "[{'type':'string'},{'type':'string'},{'type':'integer','format':'int32'},{'type':'string','format':'duration'}]"),
+                    json("[{'type':'string'},{'type':'string'},{'type':'integer','format':'int32'},"
+                            + "{'type':'string','format':'duration'}]"),
                     api.get("paths")
                             .get(path + "lend")
                             .at("/post/requestBody/content/application~1json/schema/prefixItems")

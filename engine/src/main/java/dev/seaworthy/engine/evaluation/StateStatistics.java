@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.evaluation;
 
+import java.util.Collections;
 import java.util.Map;
 
 /**
@@ -9,5 +10,5 @@ import java.util.Map;
  * @param outboxBytes the messages that wait, by the outboxes' names
  */
 public record StateStatistics(Map<String, Long> tableRows, Map<String, Long> outboxBytes, long parkedTimers) {
-    static final StateStatistics NONE = new StateStatistics(Map.of(), Map.of(), 0);
+    static final StateStatistics NONE = new StateStatistics(Collections.emptyMap(), Collections.emptyMap(), 0);
 }

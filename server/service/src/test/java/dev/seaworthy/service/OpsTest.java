@@ -313,7 +313,8 @@ class OpsTest {
         // GroupServerTest checks those of a host of many groups.
         named.removeIf(name -> name.startsWith("seaworthy_host_"));
         // ServiceStatusTest and OperatedServiceTest check those of a typed service.
-        named.removeIf(name -> name.startsWith("seaworthy_service_") || name.equals("seaworthy_application_has_outcomes"));
+        named.removeIf(
+                name -> name.startsWith("seaworthy_service_") || name.equals("seaworthy_application_has_outcomes"));
         // DegradedDatabaseTest checks that of a durable state machine.
         named.remove("seaworthy_durable_damaged_total");
         // The scheduler of backups reports these.
