@@ -163,7 +163,12 @@ public final class RaftHost implements AutoCloseable {
      */
     public void addresses(Map<Long, HostPort> ofNodes) {
         Objects.requireNonNull(ofNodes, "ofNodes");
-        transport.addresses(ofNodes, ofNodes);
+        addresses(ofNodes, ofNodes);
+    }
+
+    /** The same with a second address for each host, which is tried if it does not answer at the first. */
+    public void addresses(Map<Long, HostPort> ofNodes, Map<Long, HostPort> otherwise) {
+        transport.addresses(ofNodes, otherwise);
     }
 
     /** The group with this id, whether or not it exists. */

@@ -2,12 +2,14 @@ package dev.seaworthy.client;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.etcd.groups.AddHostRequest;
+import dev.seaworthy.etcd.groups.CreateAnywhereRequest;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostRequest;
 import dev.seaworthy.etcd.groups.ListGroupsRequest;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
+import dev.seaworthy.etcd.groups.PlanRequest;
 import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
@@ -94,6 +96,31 @@ public final class GroupClient implements AutoCloseable {
      */
     public CompletableFuture<Void> createGroup(long groupId, List<Long> hosts) {
         return change(GroupsGrpc.getCreateMethod(), placement(groupId, hosts));
+    }
+
+    /**
+     * The same on hosts that the cluster chooses: in as many zones as possible, and there those with the fewest
+     * replicas.
+     *
+     * @param replicas from 1 to 15. The request is refused if fewer hosts have room, and are not drained
+     * @return the node ids of the hosts, in ascending order
+     */
+    public CompletableFuture<List<Long>> createGroup(long groupId, int replicas) {
+        CreateAnywhereRequest request = CreateAnywhereRequest.newBuilder()
+                .setGroup(groupId)
+                .setReplicas(replicas)
+                .build();
+        return catalog.call(
+                GroupsGrpc.getCreateAnywhereMethod(),
+                request,
+                RetryPolicy.WRITE,
+                timeout,
+                created -> List.copyOf(created.getHostsList()));
+    }
+
+    /** The calls that drain, replace and rebalance hosts. */
+    public HostPlans plans() {
+        return new HostPlans(catalog, timeout, PlanRequest.getDefaultInstance());
     }
 
     /**

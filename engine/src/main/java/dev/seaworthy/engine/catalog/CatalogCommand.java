@@ -7,7 +7,13 @@ import java.io.IOException;
 import java.util.List;
 
 /** A change of the catalog. Limits are part of the commands, so that all hosts apply the same ones. */
-public sealed interface CatalogCommand {
+public sealed interface CatalogCommand
+        permits CatalogCommand.Create,
+                CatalogCommand.Move,
+                CatalogCommand.FinishMove,
+                CatalogCommand.Delete,
+                CatalogCommand.Restore,
+                HostCommand {
     /** The group that it concerns. */
     long groupId();
 
@@ -122,7 +128,7 @@ public sealed interface CatalogCommand {
             case 'F' -> new FinishMove(in.readLong(), in.readLong());
             case 'D' -> new Delete(in.readLong());
             case 'R' -> new Restore(in.readLong(), MemberCodec.readList(in), in.readInt(), in.readLong());
-            default -> throw new IOException("a catalog command of the unknown kind " + kind);
+            default -> HostCommand.read(kind, in);
         };
     }
 

@@ -30,6 +30,9 @@ public final class GroupCatalog implements StateMachine {
     /** Ends with the fenced hosts. Written only if there are some, because release 0.3.0 does not read it. */
     private static final int FORMAT_WITH_FENCED_HOSTS = 2;
 
+    /** Ends with the fenced hosts and the {@link HostTable}. Written only once that is used, for release 0.5.0. */
+    private static final int FORMAT_WITH_HOST_TABLE = 3;
+
     /** More versions than lost hosts can have committed beyond a survivor's log. */
     private static final long LOST_VERSIONS_MAX = 1L << 32;
 
@@ -48,6 +51,7 @@ public final class GroupCatalog implements StateMachine {
     private final TreeMap<Member, LastBatch> lastBatches = new TreeMap<>();
     private final TreeMap<Member, Integer> replicaCounts = new TreeMap<>();
     private final TreeSet<Member> fenced = new TreeSet<>();
+    private HostTable hosts = new HostTable();
     private long version;
 
     /** @param changed gets the id of each group whose placement may have changed */
@@ -70,6 +74,16 @@ public final class GroupCatalog implements StateMachine {
         return Collections.unmodifiableCollection(groups.tailMap(groupId, false).values());
     }
 
+    /** The hosts' addresses, zones and plan. Installing a snapshot replaces the object. */
+    public HostTable hosts() {
+        return hosts;
+    }
+
+    /** How many replicas a host has, including those that moves in progress add or retire. */
+    public int replicasOn(Member host) {
+        return replicaCounts.getOrDefault(host, 0);
+    }
+
     /** Whether the group has existed, and was deleted. */
     public boolean isDeleted(long groupId) {
         return deleted.contains(groupId);
@@ -86,6 +100,7 @@ public final class GroupCatalog implements StateMachine {
      */
     public void fence(Collection<Member> lostHosts) {
         fenced.addAll(lostHosts);
+        hosts.endPlan();
         version += LOST_VERSIONS_MAX;
     }
 
@@ -110,6 +125,18 @@ public final class GroupCatalog implements StateMachine {
         return outcomes;
     }
 
+    private Cause executeHostCommand(HostCommand command) {
+        if (!(command instanceof HostCommand.PlannedMove planned)) {
+            hosts.execute(command);
+            return null;
+        }
+        Cause refusal = hosts.admits(planned) ? execute(planned.move()) : Cause.PLACEMENT_CHANGED;
+        if (refusal == null) {
+            hosts.onMoveBegun(planned.groupId());
+        }
+        return refusal;
+    }
+
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
         CatalogBatch batch = CatalogBatch.decode(command);
@@ -119,7 +146,9 @@ public final class GroupCatalog implements StateMachine {
                 || batch.boot() == last.boot() && batch.sequence() > last.sequence()) {
             byte[] results = new byte[batch.commands().size()];
             for (int i = 0; i < results.length; i++) {
-                Cause refusal = execute(batch.commands().get(i));
+                Cause refusal = batch.commands().get(i) instanceof HostCommand ofHosts
+                        ? executeHostCommand(ofHosts)
+                        : execute(batch.commands().get(i));
                 results[i] = refusal == null ? 0 : refusal.code;
             }
             lastBatches.put(batch.host(), new LastBatch(batch.boot(), batch.sequence(), results));
@@ -178,6 +207,9 @@ public final class GroupCatalog implements StateMachine {
         count(next == null ? groups.remove(groupId) : groups.put(groupId, next), -1);
         count(next, 1);
         changed.accept(groupId);
+        if (next == null || !next.moving()) {
+            hosts.onMoveEnded(groupId);
+        }
     }
 
     private void count(GroupPlacement placement, int difference) {
@@ -199,9 +231,13 @@ public final class GroupCatalog implements StateMachine {
         List<Long> tombstones = List.copyOf(deleted);
         Map<Member, LastBatch> batches = new TreeMap<>(lastBatches);
         List<Member> fencedHosts = List.copyOf(fenced);
+        byte[] hostTable = hosts.version() == 0 ? NOTHING : hosts.encode();
+        int format = hostTable.length > 0
+                ? FORMAT_WITH_HOST_TABLE
+                : fencedHosts.isEmpty() ? SNAPSHOT_FORMAT : FORMAT_WITH_FENCED_HOSTS;
         return stream -> {
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
-            out.writeByte(fencedHosts.isEmpty() ? SNAPSHOT_FORMAT : FORMAT_WITH_FENCED_HOSTS);
+            out.writeByte(format);
             out.writeLong(capturedVersion);
             out.writeInt(placements.size());
             for (GroupPlacement placement : placements) {
@@ -218,12 +254,13 @@ public final class GroupCatalog implements StateMachine {
                 out.writeLong(batch.getValue().sequence());
                 Encodable.writeBytes(out, batch.getValue().results());
             }
-            if (!fencedHosts.isEmpty()) {
+            if (format != SNAPSHOT_FORMAT) {
                 out.writeInt(fencedHosts.size());
                 for (Member host : fencedHosts) {
                     MemberCodec.write(out, host);
                 }
             }
+            out.write(hostTable);
             out.flush();
         };
     }
@@ -233,7 +270,7 @@ public final class GroupCatalog implements StateMachine {
     public void restore(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
         int format = in.readUnsignedByte();
-        if (format != SNAPSHOT_FORMAT && format != FORMAT_WITH_FENCED_HOSTS) {
+        if (format < SNAPSHOT_FORMAT || format > FORMAT_WITH_HOST_TABLE) {
             throw new IllegalArgumentException(
                     "the catalog's snapshot has format " + format + ": run the newer release that wrote it");
         }
@@ -260,5 +297,6 @@ public final class GroupCatalog implements StateMachine {
         for (int left = format == SNAPSHOT_FORMAT ? 0 : in.readInt(); left > 0; left--) {
             fenced.add(MemberCodec.read(in));
         }
+        hosts = format == FORMAT_WITH_HOST_TABLE ? HostTable.read(in) : new HostTable();
     }
 }

@@ -58,6 +58,11 @@ public final class Capabilities {
     /** The host authenticates the renewals that it relays to a leader's client port. The engine makes no use of it. */
     public static final int AUTHENTICATES_RENEWALS = 1 << 14;
 
+    /**
+     * A host of many groups applies the commands for addresses, zones and plans. That bit has this meaning in bundles.
+     */
+    public static final int HOST_TABLE = 1 << 14;
+
     /** The replica takes part in replacing a slow leader, and knows the messages about a preferred one. */
     public static final int LATENCY_PROBES = 1 << 15;
 

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +21,7 @@ import java.util.List;
  *   'A'     group 8, term 8: acknowledges that
  *   'N'     appliedIndex 8, catalogVersion 8: the receiver is not among the hosts of this state of the catalog
  *   'C'     size 4, a batch for the catalog's leader to propose
+ *   'J'     size 4, a host's request to join: its disk id 8, its address, and the node ids of its certificate
  * </pre>
  *
  * <p>Not part of the supported API.
@@ -109,6 +111,44 @@ public record Bundle(
         }
     }
 
+    /**
+     * A request to join that the sender has received, for the catalog's leader. Release 0.5.0 does not know it.
+     *
+     * @param certifiedNodeIds the only node ids that its certificate allows; empty if it allows all
+     */
+    public record Applicant(String address, long diskId, List<Long> certifiedNodeIds) implements Item {
+        @Override
+        public int bytes() {
+            return 1 + Integer.BYTES + content().length;
+        }
+
+        @Override
+        public void writeTo(ByteBuffer out) {
+            byte[] content = content();
+            out.put((byte) 'J').putInt(content.length).put(content);
+        }
+
+        private byte[] content() {
+            byte[] text = address.getBytes(StandardCharsets.UTF_8);
+            ByteBuffer out =
+                    ByteBuffer.allocate(Long.BYTES * (1 + certifiedNodeIds.size()) + Integer.BYTES + text.length);
+            out.putLong(diskId).putInt(text.length).put(text);
+            certifiedNodeIds.forEach(out::putLong);
+            return out.array();
+        }
+
+        private static Applicant read(ByteBuffer in) {
+            long diskId = in.getLong();
+            String address =
+                    StandardCharsets.UTF_8.decode(take(in, in.getInt())).toString();
+            List<Long> nodeIds = new ArrayList<>();
+            while (in.hasRemaining()) {
+                nodeIds.add(in.getLong());
+            }
+            return new Applicant(address, diskId, nodeIds);
+        }
+    }
+
     /** The body of the frame. */
     public ByteBuffer encode() {
         int bytes = HEADER_BYTES;
@@ -163,6 +203,7 @@ public record Bundle(
             case 'R' -> new Resigned(in.getLong(), in.getLong());
             case 'A' -> new ResignedAck(in.getLong(), in.getLong());
             case 'N' -> new NotAMember(in.getLong(), in.getLong());
+            case 'J' -> Applicant.read(take(in, in.getInt()));
             case 'C' -> {
                 ByteBuffer content = take(in, in.getInt());
                 byte[] batch = new byte[content.remaining()];

@@ -43,6 +43,9 @@ public final class GroupHost {
     private final RemovalNotices removal;
     private final GroupRequests requests;
     private final GroupRecovery recovery;
+    private final HostRegistry registry;
+    private final PlacementRequests placement;
+    private final PlanExecutor plans;
     private final ArrayDeque<ByteBuffer> frames = new ArrayDeque<>();
     private Group catalogGroup;
     private long tickNanos;
@@ -53,6 +56,7 @@ public final class GroupHost {
     private Runnable drained;
 
     private int idleDrainRounds;
+    private boolean isShuttingDown;
 
     /**
      * Creates a host that does nothing before {@link #start}.
@@ -70,6 +74,9 @@ public final class GroupHost {
         removal = new RemovalNotices(host, catalog);
         requests = new GroupRequests(host, catalog, reconciler);
         recovery = new GroupRecovery(host, catalog, client, reconciler);
+        registry = new HostRegistry(host, catalog, client);
+        placement = new PlacementRequests(host, catalog, client, registry);
+        plans = new PlanExecutor(host, catalog, this);
     }
 
     /** Starts the host. Its replicas are opened in the runs that follow, the catalog's first. */
@@ -101,6 +108,16 @@ public final class GroupHost {
     /** The requests to the groups. */
     public GroupRequests requests() {
         return requests;
+    }
+
+    /** The addresses and zones of the hosts. */
+    public HostRegistry registry() {
+        return registry;
+    }
+
+    /** The placement of new groups, and plans. */
+    public PlacementRequests placement() {
+        return placement;
     }
 
     /** Backups and restores. */
@@ -157,6 +174,19 @@ public final class GroupHost {
     public void drain(Runnable done) {
         host.draining = true;
         drained = done;
+        isShuttingDown = true;
+    }
+
+    /**
+     * Begins or ends to transfer all leaderships away and to accept none, while the host goes on. Returns the groups
+     * that it leads although they have another voter, including the catalog.
+     */
+    public List<Long> yieldLeaderships(boolean yields) {
+        host.draining = yields || isShuttingDown;
+        return host.groups.all().stream()
+                .filter(it -> it.leads() && it.core().configuration().voters().size() > 1)
+                .map(Group::groupId)
+                .toList();
     }
 
     /** Handles the frames that have arrived and what is due, and gives groups their turn within the budget. */
@@ -175,6 +205,7 @@ public final class GroupHost {
             host.ports.observer().onHosts(host.peers.hosts());
         }
         reconciler.run();
+        placement.run();
         client.run();
         if (now >= tickNanos) {
             tickNanos = now + host.options.limits().heartbeatNanos();
@@ -195,6 +226,11 @@ public final class GroupHost {
         mover.tick();
         balancer.tick();
         removal.tick();
+        registry.tick();
+        plans.tick();
+        if (host.draining && !isShuttingDown && !balancer.isTransferring()) {
+            balancer.round();
+        }
         host.throttle.expire(host.now);
         if (drained != null && !balancer.isTransferring()) {
             balancer.round();
@@ -250,12 +286,14 @@ public final class GroupHost {
             client.propose(request.batch());
         } else if (item instanceof Bundle.NotAMember notice) {
             removal.onNotice(sender, notice);
+        } else if (item instanceof Bundle.Applicant applicant) {
+            registry.deliver(applicant);
         }
     }
 
     /** The latest time at which to call {@link #run}. */
     public long nextDeadlineNanos() {
-        if (!frames.isEmpty() || reconciler.hasWork()) {
+        if (!frames.isEmpty() || reconciler.hasWork() || placement.hasWork()) {
             return host.now;
         }
         long deadline = Math.min(host.groups.nextDeadlineNanos(host.now), host.peers.nextDeadlineNanos());
@@ -286,6 +324,7 @@ public final class GroupHost {
     /** Stops all replicas, and ends all requests. The host must not be run afterwards. */
     public void stop() {
         List.copyOf(host.groups.all()).forEach(Group::stop);
+        placement.stop();
         client.failAll(GroupOutcome.Cause.STOPPED);
     }
 

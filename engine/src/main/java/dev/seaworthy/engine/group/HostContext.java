@@ -33,6 +33,10 @@ final class HostContext {
     int cachingGroups;
 
     boolean draining;
+
+    /** Whether the catalog wants no replicas on this host. */
+    boolean isDrained;
+
     private final TreeSet<Long> hungGroups = new TreeSet<>();
     private long seed;
 
@@ -65,10 +69,10 @@ final class HostContext {
 
     /**
      * While one database hangs, those of idle groups may hang unnoticed. So the host takes leaderships only from hosts
-     * that shut down.
+     * that shut down. So does one that is drained.
      */
     int announcedLeaders() {
-        return hungGroups.isEmpty() ? leaders : Integer.MAX_VALUE;
+        return hungGroups.isEmpty() && !isDrained ? leaders : Integer.MAX_VALUE;
     }
 
     boolean acceptsLeaders() {

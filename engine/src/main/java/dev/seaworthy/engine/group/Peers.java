@@ -238,7 +238,8 @@ final class Peers {
     private ByteBuffer[] bundle(PeerProcess peer, List<Bundle.Item> items) {
         Bundle bundle = new Bundle(
                 peer.boot, ++sequence, peer.suspicions, host.announcedLeaders(), host.acceptsLeaders(), items);
-        return new ServiceFrame(host.self, peer.host, boot, bundle.encode()).encode(Capabilities.GROUP_RESTORES);
+        return new ServiceFrame(host.self, peer.host, boot, bundle.encode())
+                .encode(Capabilities.GROUP_RESTORES | Capabilities.HOST_TABLE);
     }
 
     long nextDeadlineNanos() {

@@ -5,6 +5,7 @@ import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.catalog.HostRecord;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
@@ -30,6 +31,7 @@ import dev.seaworthy.service.group.CallerNames;
 import dev.seaworthy.service.group.GroupBackupsService;
 import dev.seaworthy.service.group.GroupRestorer;
 import dev.seaworthy.service.group.GroupsService;
+import dev.seaworthy.service.group.HostAddresses;
 import dev.seaworthy.service.group.HostCalls;
 import dev.seaworthy.service.group.HostEventForwarder;
 import dev.seaworthy.service.grpc.MalformedRequestHandler;
@@ -55,16 +57,13 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,6 +91,7 @@ public final class GroupServer implements AutoCloseable {
     private final ListenerThread listenerThread;
     private final LeadershipNotifier leadership;
     private final RaftHost host;
+    private final HostAddresses addresses;
     private final HostCalls calls;
     private final GroupClient client;
 
@@ -143,6 +143,7 @@ public final class GroupServer implements AutoCloseable {
             events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
             host = startHost(wanted, identity);
             resources.add(host::stopNow);
+            addresses = new HostAddresses(host, settings.peers, settings.directory, threads.files());
             pages = metrics.pages(host);
             resources.add(pages::close);
             if (wanted.metrics.isPresent()) {
@@ -164,9 +165,23 @@ public final class GroupServer implements AutoCloseable {
             throw e;
         }
         clientAddress = listeners.addresses().get(0);
+        register(wanted);
         LOG.info("host {} serves clients at {}", nodeId(), clientAddress);
         CompletableFuture<Void> unused =
                 events.halt().thenRun(() -> new Thread(this::close, "seaworthy-halt-" + nodeId()).start());
+    }
+
+    private void register(GroupServerBuilder wanted) {
+        HostPort peer = settings.peerAddress();
+        String clientHost = wanted.ownClientAddress().host();
+        boolean isWildcard = clientHost.matches("0\\.0\\.0\\.0|\\[?::]?");
+        HostRecord own = new HostRecord(
+                host.self(),
+                new HostPort(peer.host(), peer.port() == 0 ? host.listening().port() : peer.port()).toString(),
+                new HostPort(isWildcard ? peer.host() : clientHost, clientAddress.port()).toString(),
+                wanted.zone);
+        boolean mayBeFirst = !wanted.zone.isEmpty() || addresses.hasFile();
+        boolean unused = host.onHostThread(it -> it.registry().describe(own, mayBeFirst, addresses::onRecords));
     }
 
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
@@ -210,16 +225,10 @@ public final class GroupServer implements AutoCloseable {
     }
 
     private HostCalls newCalls(GroupServerBuilder wanted, long clusterId, HostMetrics metrics) {
-        // Used only on the host's thread.
-        Map<Long, HostPort> addresses = new TreeMap<>(settings.peers);
-        BiConsumer<Long, String> addressBook = (nodeId, address) -> {
-            addresses.put(nodeId, HostPort.parse(address));
-            host.addresses(Map.copyOf(addresses));
-        };
         return new HostCalls(
                 host,
                 clusterId,
-                it -> new GroupServerCore(it, clusterId, running, addressBook, RequestObserver.NONE),
+                it -> new GroupServerCore(it, clusterId, running, addresses::onAdded, RequestObserver.NONE),
                 wanted.options.memoryPartBytes(),
                 metrics);
     }

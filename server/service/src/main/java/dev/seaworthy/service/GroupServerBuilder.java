@@ -20,6 +20,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.application.UsedMachines;
+import dev.seaworthy.service.backup.AddressFile;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
 import dev.seaworthy.service.ops.OpsOptions;
@@ -68,6 +69,7 @@ public final class GroupServerBuilder {
     final List<LongFunction<? extends LeadershipListener>> leadershipListeners = new ArrayList<>();
     Optional<OpsOptions> metrics = Optional.empty();
     HostOptions options = HostOptions.DEFAULT;
+    String zone = "";
     boolean concurrentListeners;
     int databaseThreadsMax = DurableGroups.THREADS_MAX;
     HostListener listener = HostListener.NONE;
@@ -110,6 +112,21 @@ public final class GroupServerBuilder {
      */
     public GroupServerBuilder join() {
         settings.joinOnly = true;
+        return this;
+    }
+
+    /**
+     * Names the hosts that may fail together, such as those of a rack or a data center. Groups are placed in as many
+     * zones as possible. By default, each host is a zone of its own. It may change at a restart; a rebalancing then
+     * moves the groups.
+     *
+     * @throws IllegalArgumentException unless it has 1 to 64 ASCII letters, digits, dots, hyphens or underscores
+     */
+    public GroupServerBuilder zone(String name) {
+        require(
+                name.matches("[\\w.-]{1,64}"),
+                "a zone has 1 to 64 letters, digits, dots, hyphens or underscores, not '" + name + "'");
+        zone = name;
         return this;
     }
 
@@ -309,6 +326,8 @@ public final class GroupServerBuilder {
         validate();
         if (FormationDirectory.isUnformed(settings.directory)) {
             createData();
+            // Marks a host that no earlier release has run, so that it registers without waiting for an operator.
+            new AddressFile(settings.directory).write(settings.peers);
         }
         StoreIdentity identity = HostDirectory.identityOf(settings.directory);
         settings.requireOwner(identity, "hosts");

@@ -186,7 +186,7 @@ public final class CatalogOracle implements CatalogChange.Monitor {
                 version++;
                 entries.put(groupId, new Entry(current.version(), current.target(), current.target(), false));
             }
-        } else if (entries.remove(groupId) != null) {
+        } else if (command instanceof CatalogCommand.Delete && entries.remove(groupId) != null) {
             version++;
             deleted.add(groupId);
             count(viaNodeId, Verb.DELETE, groupId, List.of());

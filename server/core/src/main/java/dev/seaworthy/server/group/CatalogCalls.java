@@ -40,6 +40,33 @@ public final class CatalogCalls {
         place(groupId, nodeIds, done, listener -> host.createGroup(groupId, nodeIds, listener));
     }
 
+    /** Creates a group with so many voters, on hosts of its choice, and yields those. */
+    public void create(long groupId, int replicas, Consumer<GroupReply<List<Long>>> done) {
+        if (groupId <= GroupCatalog.GROUP_ID || replicas < 1 || replicas > GroupPlacement.HOSTS_MAX) {
+            done.accept(refused("a group needs an id of at least 1, and 1 to " + GroupPlacement.HOSTS_MAX
+                    + " replicas, not " + groupId + " and " + replicas));
+            return;
+        }
+        catalog.withHosts(done, hosts -> {
+            Optional<String> unknown = host.placement().whyZonesAreUnknown();
+            List<Member> chosen = host.placement().choose(groupId, replicas);
+            if (unknown.isPresent()) {
+                done.accept(new GroupReply.Failed<>(GroupReply.Failure.UNAVAILABLE, unknown.get()));
+            } else if (chosen.size() < replicas) {
+                done.accept(refused("group " + groupId + " needs " + replicas + " hosts, but only " + chosen.size()
+                        + " have registered, have room, and are not drained: add or start one"));
+            } else {
+                List<Long> nodeIds =
+                        chosen.stream().map(Member::nodeId).sorted().toList();
+                host.placement()
+                        .create(
+                                groupId,
+                                chosen,
+                                outcome -> done.accept(GroupReply.of(outcome).withValue(nodeIds)));
+            }
+        });
+    }
+
     /** Begins to move a group to these hosts. */
     public void move(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {
         place(groupId, nodeIds, done, listener -> host.moveGroup(groupId, nodeIds, listener));

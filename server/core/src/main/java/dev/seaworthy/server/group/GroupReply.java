@@ -57,6 +57,11 @@ public sealed interface GroupReply<T> {
         UNKNOWN
     }
 
+    /** The same failure, or a success with another value. */
+    default <U> GroupReply<U> withValue(U other) {
+        return this instanceof Failed<T> failed ? failed.retyped() : new Done<>(other);
+    }
+
     /** Converts the outcome of a proposal, whose result becomes the value. */
     static <T> GroupReply<T> of(long groupId, ProposalOutcome outcome, Function<byte[], T> decode) {
         if (outcome instanceof ProposalOutcome.Committed committed) {

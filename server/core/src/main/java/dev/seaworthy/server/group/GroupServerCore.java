@@ -13,6 +13,7 @@ public final class GroupServerCore {
     private final CatalogCalls catalog;
     private final HostMembership hosts;
     private final BackupCalls backups;
+    private final PlanCalls plans;
 
     /** @param addressBook gets the node id and the peer address of each host that joins, possibly several times */
     public GroupServerCore(
@@ -25,6 +26,7 @@ public final class GroupServerCore {
         applications = new ApplicationCalls(host, clusterId, running, reads, observer);
         replicas = new ReplicaCalls(host, reads);
         catalog = new CatalogCalls(host, reads);
+        plans = new PlanCalls(host, reads);
         backups = new BackupCalls(host, clusterId, running, reads);
         hosts = new HostMembership(host, reads, addressBook, observer);
     }
@@ -47,6 +49,11 @@ public final class GroupServerCore {
     /** Adding and removing hosts. */
     public HostMembership hosts() {
         return hosts;
+    }
+
+    /** Draining, replacing and rebalancing hosts. */
+    public PlanCalls plans() {
+        return plans;
     }
 
     /** Backups and restores. */

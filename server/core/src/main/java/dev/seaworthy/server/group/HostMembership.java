@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostRemoval;
 import java.util.LinkedHashMap;
@@ -21,10 +22,10 @@ import java.util.function.Consumer;
  * Changes the hosts of the cluster, which are the members of the catalog. See {@link GroupServerCore} for the thread
  * rule.
  *
- * <p>A new host stores a random disk id, and keeps asking all hosts to join, with that id and its address. Each
- * remembers the request. When an operator adds the host at that address, the catalog's leader makes that disk a
- * learner, and any host that sees the committed change admits it. A host that has lost its disk has another disk id, so
- * it is never taken for the old one.
+ * <p>A new host stores a random disk id, and keeps asking the hosts that it knows to join, with that id and its
+ * address. Each remembers the request, and passes it on to the catalog's leader. When an operator adds the host at that
+ * address, the catalog's leader makes that disk a learner, and any host that sees the committed change admits it. A
+ * host that has lost its disk has another disk id, so it is never taken for the old one.
  */
 public final class HostMembership {
     /** Beyond so many, the oldest request to join is forgotten. Its host repeats it. */
@@ -54,15 +55,20 @@ public final class HostMembership {
         this.catalog = catalog;
         this.addressBook = addressBook;
         this.observer = observer;
+        host.registry().onApplicant(it -> remember(new Applicant(it.address(), it.diskId(), it.certifiedNodeIds())));
     }
 
-    /** Takes a request to join. Returns the applicant's node id; empty if it has not been added yet. */
-    public OptionalLong onJoinRequest(Applicant applicant) {
+    private void remember(Applicant applicant) {
         applicants.remove(applicant.address());
         applicants.put(applicant.address(), applicant);
         if (applicants.size() > APPLICANTS_MAX) {
             applicants.remove(applicants.keySet().iterator().next());
         }
+    }
+
+    /** Takes a request to join. Returns the applicant's node id; empty if it has not been added yet. */
+    public OptionalLong onJoinRequest(Applicant applicant) {
+        remember(applicant);
         Status status = host.status(CATALOG).replica();
         if (status == null || !status.configurationCommitted()) {
             return OptionalLong.empty();
@@ -71,7 +77,11 @@ public final class HostMembership {
                 .filter(it -> it.diskId() == applicant.diskId() && isCertified(applicant, it.nodeId()))
                 .mapToLong(Member::nodeId)
                 .findAny();
-        added.ifPresent(nodeId -> addressBook.accept(nodeId, applicant.address()));
+        added.ifPresentOrElse(
+                nodeId -> addressBook.accept(nodeId, applicant.address()),
+                () -> host.registry()
+                        .forward(new Bundle.Applicant(
+                                applicant.address(), applicant.diskId(), applicant.certifiedNodeIds())));
         return added;
     }
 
@@ -110,6 +120,7 @@ public final class HostMembership {
                 refuse(done, "the certificate of the host at " + address + " needs URI:seaworthy:node:" + nodeId);
             } else {
                 addressBook.accept(nodeId, address);
+                host.registry().introduce(new Member(nodeId, applicant.diskId()), address);
                 change(status, status.configuration().withLearner(new Member(nodeId, applicant.diskId())), done);
             }
         });

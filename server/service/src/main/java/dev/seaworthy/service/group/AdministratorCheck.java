@@ -31,6 +31,7 @@ public record AdministratorCheck(Set<String> commonNames) implements ServerInter
                     GroupsGrpc.getCloseMethod(),
                     GroupsGrpc.getListMethod(),
                     GroupsGrpc.getMembersMethod(),
+                    GroupsGrpc.getHostsMethod(),
                     GroupsGrpc.getLeaderStatusMethod(),
                     GroupsGrpc.getReplicaStatusMethod(),
                     GroupsGrpc.getHostStatusMethod())

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.placement.Topology;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
@@ -28,7 +29,7 @@ public final class GroupMessages {
 
     private GroupMessages() {}
 
-    static ListGroupsResponse page(CatalogCalls.Placements placements) {
+    static ListGroupsResponse page(CatalogCalls.Placements placements, Topology topology) {
         ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
         placements
                 .groups()
@@ -36,6 +37,7 @@ public final class GroupMessages {
                         .setGroup(it.groupId())
                         .addAllHosts(it.hosts())
                         .addAllLostHosts(it.lostHosts(placements.hosts()))
+                        .setCriticalZone(topology.criticalZoneOf(it))
                         .setMoving(it.moving()));
         return page.build();
     }

@@ -9,9 +9,15 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
+import dev.seaworthy.engine.placement.MovePlan;
 import dev.seaworthy.etcd.groups.AddHostRequest;
+import dev.seaworthy.etcd.groups.CancelPlanRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.ChangeMembersRequest;
+import dev.seaworthy.etcd.groups.CreateAnywhereRequest;
+import dev.seaworthy.etcd.groups.CreateAnywhereResponse;
+import dev.seaworthy.etcd.groups.DrainLeadersRequest;
+import dev.seaworthy.etcd.groups.DrainLeadersResponse;
 import dev.seaworthy.etcd.groups.GroupCloseRequest;
 import dev.seaworthy.etcd.groups.GroupEventsRequest;
 import dev.seaworthy.etcd.groups.GroupExecuteRequest;
@@ -26,9 +32,13 @@ import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostRequest;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.HostsRequest;
+import dev.seaworthy.etcd.groups.HostsResponse;
 import dev.seaworthy.etcd.groups.ListGroupsRequest;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
+import dev.seaworthy.etcd.groups.PlanRequest;
+import dev.seaworthy.etcd.groups.PlanResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.etcd.machine.AwaitEventsResponse;
 import dev.seaworthy.etcd.machine.CloseResponse;
@@ -41,10 +51,12 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.server.group.PlanCalls;
 import dev.seaworthy.service.group.HostCalls.Call;
 import dev.seaworthy.service.group.HostCalls.Start;
 import dev.seaworthy.service.protocol.ApplicationMessages;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 
 /** Converts the requests of the service {@code Groups} to calls for the core. Thread-safe. */
 public final class GroupsService extends GroupsGrpc.GroupsImplBase {
@@ -155,7 +167,11 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     public void list(ListGroupsRequest request, StreamObserver<ListGroupsResponse> client) {
         Call<CatalogCalls.Placements> call = new Call<>(
                 CATALOG, false, (core, done) -> core.catalog().list(request.getAfter(), request.getLimit(), done));
-        calls.serve(request, client, call, GroupMessages::page);
+        calls.serve(
+                request,
+                client,
+                call,
+                page -> GroupMessages.page(page, calls.loop().registry().topology()));
     }
 
     @Override
@@ -170,6 +186,51 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
                     new Call<>(CATALOG, false, (core, done) -> core.catalog().placement(groupId, done));
             calls.serve(request, client, call, GroupMessages::replicas);
         }
+    }
+
+    @Override
+    public void hosts(HostsRequest request, StreamObserver<HostsResponse> client) {
+        Call<PlanCalls.Layout> call =
+                new Call<>(CATALOG, false, (core, done) -> core.plans().layout(request.getStale(), done));
+        calls.serve(request, client, call, layout -> PlanMessages.layout(calls.nodeId(), layout));
+    }
+
+    @Override
+    public void createAnywhere(CreateAnywhereRequest request, StreamObserver<CreateAnywhereResponse> client) {
+        Call<List<Long>> call = new Call<>(
+                CATALOG, true, (core, done) -> core.catalog().create(request.getGroup(), request.getReplicas(), done));
+        calls.serve(
+                request,
+                client,
+                call,
+                hosts -> CreateAnywhereResponse.newBuilder().addAllHosts(hosts).build());
+    }
+
+    @Override
+    public void plan(PlanRequest request, StreamObserver<PlanResponse> client) {
+        calls.parse(client, () -> PlanMessages.requestOf(request))
+                .map(goal -> new Call<MovePlan>(
+                        CATALOG, !goal.isDryRun(), (core, done) -> core.plans().plan(goal, done)))
+                .ifPresent(call -> calls.serve(request, client, call, PlanMessages::plan));
+    }
+
+    @Override
+    public void cancelPlan(CancelPlanRequest request, StreamObserver<ChangeGroupResponse> client) {
+        calls.change(request, client, (core, done) -> core.plans().cancel(done));
+    }
+
+    @Override
+    public void undrain(HostRequest request, StreamObserver<ChangeGroupResponse> client) {
+        calls.change(request, client, (core, done) -> core.plans().undrain(request.getNode(), done));
+    }
+
+    @Override
+    public void drainLeaders(DrainLeadersRequest request, StreamObserver<DrainLeadersResponse> client) {
+        Call<List<Long>> call = new Call<>(
+                CATALOG,
+                true,
+                (core, done) -> core.plans().yieldLeaderships(request.getNode(), !request.getResume(), done));
+        calls.serve(request, client, call, PlanMessages::leaders);
     }
 
     @Override

@@ -1,0 +1,71 @@
+package dev.seaworthy.service.group;
+
+import dev.seaworthy.engine.catalog.HostRecord;
+import dev.seaworthy.node.RaftHost;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.backup.AddressFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+
+/**
+ * Where a host looks for the others: first where its configuration says, which may be a tunnel, and then where they
+ * have registered. A file keeps the latter for the next start, when the catalog has no leader yet. Used on the host's
+ * thread.
+ */
+public final class HostAddresses {
+    private final RaftHost host;
+    private final Map<Long, HostPort> configured;
+    private final AddressFile file;
+    private final Executor files;
+    private final Map<Long, HostPort> learned;
+    private final boolean hasFile;
+
+    /** The newest that is to be written. */
+    private volatile Map<Long, HostPort> toStore;
+
+    public HostAddresses(RaftHost host, Map<Long, HostPort> configured, Path directory, Executor files) {
+        this.host = host;
+        this.configured = configured;
+        this.files = files;
+        file = new AddressFile(directory);
+        learned = file.read();
+        hasFile = !learned.isEmpty();
+        publish();
+    }
+
+    /** Whether this release has created the directory, or the cluster has had records. Thread-safe. */
+    public boolean hasFile() {
+        return hasFile;
+    }
+
+    /** A host that asks to join has been added. */
+    public void onAdded(long nodeId, String address) {
+        learned.put(nodeId, HostPort.parse(address));
+        publish();
+    }
+
+    /** These are the records of the cluster's hosts. */
+    public void onRecords(List<HostRecord> records) {
+        Map<Long, HostPort> registered = new TreeMap<>();
+        records.forEach(it -> registered.put(it.host().nodeId(), HostPort.parse(it.peerAddress())));
+        learned.putAll(registered);
+        publish();
+        toStore = registered;
+        files.execute(this::store);
+    }
+
+    private synchronized void store() {
+        file.write(toStore);
+    }
+
+    private void publish() {
+        Map<Long, HostPort> first = new TreeMap<>(learned);
+        first.putAll(configured);
+        Map<Long, HostPort> second = new TreeMap<>(configured);
+        second.putAll(learned);
+        host.addresses(first, second);
+    }
+}
