@@ -148,7 +148,7 @@ public final class ClientOptions {
             if (Heap.exhaustionBehind(e).isPresent()) {
                 throw e;
             }
-            err().println(command.qualifiedName() + ": "
+            err().println(command.commandLine().getCommandSpec().qualifiedName() + ": "
                     + TerminalEscaper.inMessages().text(e.getMessage()) + hint(e.getMessage()));
             return exitCode(e.kind());
         } catch (IOException e) {

@@ -55,6 +55,9 @@ final class DescribeCommand implements Callable<Integer> {
                         .map(it -> ", and its rows have the digest " + it)
                         .orElse("") + ".");
         printIf(service.is("suspended"), "Its timers and outboxes are suspended until 'seaworthy service resume'.");
+        printIf(
+                service.is("importing"),
+                "An import is running, or was interrupted: repeat its command to complete it.");
         long parked = service.get("parkedTimers", Long.class);
         printIf(
                 parked > 0,

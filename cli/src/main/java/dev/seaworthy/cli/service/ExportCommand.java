@@ -16,7 +16,9 @@ import dev.seaworthy.typed.codec.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -55,25 +57,32 @@ final class ExportCommand implements Callable<Integer> {
         }
         Path work = file.resolveSibling(file.getFileName() + ".export");
         try {
+            Path marker = work.resolve("seaworthy-export.lock");
             if (Files.notExists(work)) {
                 Files.createDirectory(work);
                 Directories.keepPrivate(work);
+            } else if (Files.notExists(marker) && !Directories.isEmpty(work)) {
+                throw new BadInputException(
+                        "the export needs the folder " + work + ", which has other files: choose another name");
             }
-            try (FileChannel lock =
-                    FileChannel.open(work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel lock = FileChannel.open(marker, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (!AtomicFileCreator.tryLock(lock)) {
                     throw new BadInputException(
                             "another command is writing " + file + ": wait for it, or choose another name");
                 }
-                return exportIn(work);
-            } finally {
-                if (!ExportWriter.hasBegun(work)) {
-                    Folders.remove(work);
+                try {
+                    return exportIn(work);
+                } finally {
+                    if (!ExportWriter.hasBegun(work)) {
+                        Folders.remove(work);
+                    }
                 }
             }
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            throw new BadInputException("cannot write " + file + ": its folder is missing, or not writable", e);
         } catch (IOException e) {
             throw new BadInputException(
-                    "cannot write " + file + " (" + e + "): correct that, and repeat the command", e);
+                    "cannot write " + file + " (" + e.getMessage() + "): correct that, and repeat the command", e);
         }
     }
 

@@ -63,11 +63,16 @@ final class ScanCommand implements Callable<Integer> {
                 "from", ServiceOptions.valueOf("--from", from),
                 "before", ServiceOptions.valueOf("--before", before),
                 "descending", descending);
-        return stored.read(options, parent.context, service -> print(service, request, limit, options));
+        return stored.read(
+                options,
+                parent.context,
+                service -> print(service, request, limit, options) > 0 || key == null
+                        ? ExitCode.CLEAN
+                        : options.fail(ExitCode.FOUND, "no row has this key"));
     }
 
-    /** Prints the pages of a scan. */
-    static int print(ServiceReading service, Json request, long limit, ServiceOptions options) {
+    /** Prints the pages of a scan, and returns the number of its items. */
+    static long print(ServiceReading service, Json request, long limit, ServiceOptions options) {
         if (limit < 1) {
             throw new BadInputException("--limit must be positive, not " + limit);
         }
@@ -79,7 +84,7 @@ final class ScanCommand implements Callable<Integer> {
             left -= page.items().size();
             next = page.next();
         } while (options.hasReader() && next != null && left > 0);
-        return ExitCode.CLEAN;
+        return limit - left;
     }
 
     /** @param next null for the first page */

@@ -2,6 +2,7 @@ package dev.seaworthy.cli.service;
 
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
 import java.util.List;
 import java.util.TreeSet;
@@ -118,7 +119,12 @@ public final class ServiceCommand implements Runnable {
     }
 
     private static int correct(ServiceOptions options, Json request) {
-        return options.run(service -> options.print(service.call("$correct", null, List.of(request))));
+        return options.run(service -> {
+            Json result = service.call("$correct", null, List.of(request));
+            return new Fields("the result", result).has("before") || new Fields("the request", request).has("value")
+                    ? options.print(result)
+                    : options.fail(ExitCode.FOUND, "the row does not exist");
+        });
     }
 
     @Command(

@@ -25,7 +25,19 @@ final class ServiceFailure extends RuntimeException {
         }
         String message =
                 answer.kind() == JsonAnswer.Kind.REJECTED ? answer.error() + ": " + answer.message() : answer.message();
-        throw new ServiceFailure(exitCodeOf(answer.kind()), message + ClientOptions.hint(message));
+        throw new ServiceFailure(exitCodeOf(answer.kind()), inOperatorsWords(message) + ClientOptions.hint(message));
+    }
+
+    /** The client library writes for programmers. */
+    private static String inOperatorsWords(String message) {
+        if (message.contains("this is a GroupServer")) {
+            return "these are hosts of many groups: name the service's group with --group ID";
+        } else if (message.contains("is no GroupServer")) {
+            return "these are the members of a single group: omit --group";
+        }
+        return message.replaceFirst(
+                "^(\\S+): io exception: .*Connection refused.*",
+                "no server answers at --endpoints; the last one, $1, has refused the connection");
     }
 
     private static int exitCodeOf(JsonAnswer.Kind kind) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.service;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.ProgressLine;
@@ -8,6 +9,7 @@ import dev.seaworthy.cli.common.ShutdownHook;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
+import dev.seaworthy.typed.runtime.ServiceAdministration.ImportProgress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,6 +46,11 @@ final class ServiceImportCommand implements Callable<Integer> {
             names = "--suspended",
             description = "Suspend the timers and the outboxes until 'seaworthy service resume'.")
     private boolean staysSuspended;
+
+    @Option(
+            names = "--restart",
+            description = "Begin at the first line, although this file was imported, or an import is unfinished.")
+    private boolean restarts;
 
     @Mixin
     private ServiceOptions options;
@@ -89,18 +96,35 @@ final class ServiceImportCommand implements Callable<Integer> {
     }
 
     private int importInto(RunningService service, String id) throws IOException {
-        Json earlier = service.query("$imported", id);
-        boolean continues = !earlier.text().equals("null") && !onlyChecks;
-        long lines = continues ? earlier.as(Long.class, "the progress") : check(service);
+        Json last = service.query("$lastImport");
+        ImportProgress earlier = last.text().equals("null") || restarts || onlyChecks
+                ? null
+                : last.as(ImportProgress.class, "the progress");
+        boolean continues = earlier != null && earlier.id().equals(id);
+        if (continues && earlier.isComplete()) {
+            return options.fail(
+                    ExitCode.FOUND, "the import of this file is complete; to write it again, add --restart");
+        } else if (earlier != null && !continues && !earlier.isComplete()) {
+            return options.fail(
+                    ExitCode.FOUND,
+                    "the import of another file is running, or was interrupted after "
+                            + NumberFormats.count(earlier.items(), "line")
+                            + ": complete that, or give it up with --restart");
+        }
+        long lines = continues ? earlier.items() : check(service);
         if (onlyChecks) {
             progress.erase();
             return options.print(
                     Json.object("valid", lines),
                     "checked " + NumberFormats.count(lines, "line") + "; nothing was written");
         } else if (continues) {
+            suspends = earlier.suspends();
             options.client.err().println("continuing after " + NumberFormats.count(lines, "line"));
         }
         int version = new Fields("the description", service.describe()).get("codeVersion", Integer.class);
+        if (restarts) {
+            service.execute(version, "$forgetImport");
+        }
         if (staysSuspended) {
             service.execute(version, "$suspend", true);
         }

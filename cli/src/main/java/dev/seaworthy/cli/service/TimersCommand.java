@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.service;
 
+import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.typed.codec.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,6 +29,9 @@ final class TimersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Json request = Json.object("all", pending ? "timers" : "parked");
-        return stored.read(options, parent.context, service -> ScanCommand.print(service, request, limit, options));
+        return stored.read(options, parent.context, service -> {
+            ScanCommand.print(service, request, limit, options);
+            return ExitCode.CLEAN;
+        });
     }
 }

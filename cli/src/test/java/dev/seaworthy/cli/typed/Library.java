@@ -14,6 +14,8 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A service with one of everything that operators can see. */
 @Version(2)
@@ -29,7 +31,16 @@ interface Library {
 
     record Slot(String room, Place place) {}
 
-    record Loan(String reader, String book, int days) {}
+    record Loan(String reader, String book, int days) {
+        /** Stands for a check that a later deployment adds. */
+        static final Set<String> REFUSED_READERS = ConcurrentHashMap.newKeySet();
+
+        public Loan {
+            if (REFUSED_READERS.contains(reader)) {
+                throw new IllegalArgumentException("no such reader");
+            }
+        }
+    }
 
     final class OnLoan extends Exception {
         private static final long serialVersionUID = 1;

@@ -125,6 +125,9 @@ class OperatedServiceTest {
             for (int i = 0; i < 5; i++) {
                 cluster.operate("call", "divide", 1).expect(0);
             }
+            // The cluster time is still recorded, so that the delays of timers pass.
+            long commitIndex = cluster.commitIndex(1);
+            Deployment.await(() -> cluster.commitIndex(1) > commitIndex);
             assertEquals(1, lines(cluster.operate("timers", "--pending")).size());
             String metrics = MetricsPage.metrics(cluster.clientAddress(1));
             for (String line : List.of(
@@ -157,8 +160,11 @@ class OperatedServiceTest {
             cluster.operate("call", "lend", "bob", "Emma", 7, "P1D").expect(0);
             cluster.operate("call", "lend", "ann\u001b[2J", "Dune", 7, "P1D").expect(0);
             assertScans(cluster.selection());
-            assertFails(2, "no table books; it has loans, slots", cluster.operate("scan", "books"));
-            assertFails(2, "table loans.key is no valid Long", cluster.operate("scan", "loans", "--key=x"));
+            assertFails(2, "no table \"books\"; it has loans, slots", cluster.operate("scan", "books"));
+            assertFails(
+                    2,
+                    "table loans.key is no valid Long: write it like 17",
+                    cluster.operate("scan", "loans", "--key=x"));
             assertEquals(
                     List.of("{'sequence':2,'event':{'book':'Dune','days':7,'reader':'ann\\u001B[2J'}}"),
                     lines(cluster.operate("follow", "lent", "--sequence=2", "--count=1")));
@@ -231,6 +237,28 @@ class OperatedServiceTest {
             cluster.operate("delete", "loans", 1, "--if", json("{'reader':'ann','days':7,'book':'Emma'}"))
                     .expect(0);
             assertEquals(List.of(), lines(cluster.operate("scan", "loans.byBook")));
+            assertFails(1, "the row does not exist", cluster.operate("delete", "loans", 1));
+            assertFails(1, "no row has this key", cluster.operate("scan", "loans", "--key=1"));
+            assertFails(2, "omit --group", cluster.operate("describe", "--group=1"));
+            assertFails(2, "seaworthy service export: ", cluster.operate("export", home.resolve("x"), "--group=1"));
+        }
+    }
+
+    @Test
+    void rowThatItsRecordRefusesCanBeCorrected() throws Exception {
+        try (Deployment cluster = new Deployment(Kind.MEMBERS_IN_MEMORY, home, 1, Library.Rules.OPEN)) {
+            cluster.operate("call", "lend", "gone", "Emma", 7, "P1D").expect(0);
+            Library.Loan.REFUSED_READERS.add("gone");
+            assertEquals(1, lines(cluster.operate("scan", "loans.byReader")).size());
+            cluster.operate("put", "loans", 1, json("{'reader':'bob','book':'Emma','days':7}"))
+                    .expect(0);
+            assertEquals(
+                    "bob",
+                    cluster.operate("scan", "loans.byReader")
+                            .json()
+                            .get("indexKey")
+                            .asText());
+            assertEquals(List.of("[1]"), lines(cluster.operate("call", "loansOf", "bob")));
         }
     }
 

@@ -72,14 +72,14 @@ class ServiceImportTest {
         }
         assertEquals(
                 List.of(
-                        "table",
-                        "table",
-                        "table",
-                        "outbox",
-                        "outbox",
-                        "outbox",
                         "sequence",
                         "idempotencyKey",
+                        "table",
+                        "table",
+                        "table",
+                        "outbox",
+                        "outbox",
+                        "outbox",
                         "timer",
                         "timer"),
                 exported.stream().map(it -> it.split("\"", 3)[1]).toList());
@@ -88,8 +88,11 @@ class ServiceImportTest {
             assertEquals(exported, export(next, "second"));
             assertFalse(
                     next.operate("describe", "--json").json().get("suspended").asBoolean());
+            assertFails(1, "the import of this file is complete", next.operate("import", home.resolve("first")));
             assertFails(
-                    2, "line 4: this service has used its outbox mails", next.operate("import", home.resolve("first")));
+                    2,
+                    "line 6: this service has used its outbox mails",
+                    next.operate("import", home.resolve("first"), "--restart"));
 
             assertEquals(
                     List.of("2"),
@@ -120,7 +123,7 @@ class ServiceImportTest {
                 loan(9_000, "x").replace("days", "weeks"),
                 "table loans.value has the unknown component weeks",
                 loan(9_000, "x").replace("loans", "books"),
-                "the service has no table books",
+                "the service has no table \"books\"",
                 loan(9_000, "x").replace("value", "valeu"),
                 "the item has the unknown field valeu",
                 loan(9_000, "x").replace("}}", "}"),
@@ -178,6 +181,7 @@ class ServiceImportTest {
                 Service.of(Library.class, Library.Rules::new, faulty).withTableAccess(TableAccess.WRITE))) {
             assertFails(2, "stopped at lines 2001 to 2501", cluster.operate("import", file));
             cluster.restartAll();
+            assertFails(1, "was interrupted after 2,000 lines", cluster.operate("import", write(loans(1))));
             cluster.operate("delete", "loans", 1).expect(0);
             assertTrue(cluster.operate("import", file).expect(0).err().contains("continuing after 2,000 lines"));
             assertEquals(2_499, lines(cluster.operate("scan", "loans")).size());
@@ -210,6 +214,13 @@ class ServiceImportTest {
             assertTrue(cluster.operate("export", file).expect(0).err().contains("continuing after"));
             assertEquals(rows, Files.readAllLines(file));
         }
+        Path foreign = Files.createFile(
+                Files.createDirectory(home.resolve("other.export")).resolve("notes"));
+        assertFails(
+                2,
+                "which has other files",
+                Shell.run("service", "export", home.resolve("other").toString()));
+        assertTrue(Files.exists(foreign));
         assertFails(2, "exists already", Shell.run("service", "export", file.toString()));
     }
 }

@@ -47,8 +47,7 @@ final class TimerScheduler implements ReplicaExtension {
 
     @Override
     public long nextDeadlineNanos() {
-        Evaluator evaluator = application.evaluator();
-        if (proposing || !host.isReadyLeader() || evaluator != null && evaluator.isSuspended()) {
+        if (proposing || !host.isReadyLeader()) {
             return Long.MAX_VALUE;
         }
         TimerTable.Timer first = application.awaitsCall()
@@ -58,8 +57,10 @@ final class TimerScheduler implements ReplicaExtension {
             return Long.MAX_VALUE;
         }
         // An entry that fires nothing still records the cluster time for the next leader.
+        boolean isSuspended =
+                application.evaluator() != null && application.evaluator().isSuspended();
         long clusterNanos = Math.min(
-                first.deadlineNanos(),
+                isSuspended ? Long.MAX_VALUE : first.deadlineNanos(),
                 host.lastEntryNanos() + application.limits().idleNanosMax());
         long dueNanos = host.now() + Math.max(0, clusterNanos - host.clusterNanos());
         // Under backpressure, clients would take all capacity that is freed between two retries.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Decides who may use the methods of operators, and runs them in one transaction. */
 record Administrator(Definition definition, State state, OpenTransaction tx) implements ServiceAdministration {
@@ -29,7 +30,11 @@ record Administrator(Definition definition, State state, OpenTransaction tx) imp
         if (method == null
                 || method.kind() == ServiceMethod.Kind.TIMER
                 || !definition.declares(method) && !CALLABLE.contains(contract.type())) {
-            throw new NotFound("the service has no command or query " + Failures.abbreviate(name));
+            throw new NotFound("the service has no command or query " + Failures.abbreviate(name) + "; it has "
+                    + definition.contract.methods().values().stream()
+                            .filter(it -> it.kind() != ServiceMethod.Kind.TIMER)
+                            .map(ServiceMethod::name)
+                            .collect(Collectors.joining(", ")));
         }
         byte[] request = Json.of(List.of(name, arguments)).bytes();
         int count = checked(() -> arguments.elements("the arguments")).size();
@@ -102,9 +107,15 @@ record Administrator(Definition definition, State state, OpenTransaction tx) imp
     }
 
     @Override
-    public Optional<Long> $imported(String id) {
+    public Optional<ImportProgress> $lastImport() {
         require(TableAccess.WRITE);
-        return new Importer(definition, tx).progressOf(id);
+        return new Importer(definition, tx).progress();
+    }
+
+    @Override
+    public void $forgetImport() {
+        require(TableAccess.WRITE);
+        new Importer(definition, tx).forget();
     }
 
     @Override
@@ -130,9 +141,25 @@ record Administrator(Definition definition, State state, OpenTransaction tx) imp
         try {
             return step.get();
         } catch (InvalidValueException | LimitExceededException e) {
-            throw new InvalidInput(
-                    e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
+            throw new InvalidInput(e.getMessage()
+                    + (e.getCause() == null ? formOf(e.getMessage()) : ": " + Failures.describe(e.getCause())));
         }
+    }
+
+    /** How the type is written that a message ends with; empty if it ends otherwise. */
+    private static String formOf(String message) {
+        String example = switch (message.replaceFirst("(?s).* is no valid ", "")) {
+            case "String" -> "\"17\", with the double quotes";
+            case "Integer", "Long" -> "17, without quotes or a point";
+            case "BigInteger", "BigDecimal" -> "\"17\"";
+            case "Instant" -> "\"2027-01-31T09:30:00Z\"";
+            case "LocalDate" -> "\"2027-01-31\"";
+            case "LocalTime" -> "\"09:30:00\"";
+            case "LocalDateTime" -> "\"2027-01-31T09:30:00\"";
+            case "Duration" -> "\"PT90S\"";
+            default -> "";
+        };
+        return example.isEmpty() ? "" : ": write it like " + example;
     }
 
     private void require(TableAccess needed) {

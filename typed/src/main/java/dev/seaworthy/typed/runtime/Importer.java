@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.runtime.ServiceAdministration.Conflict;
+import dev.seaworthy.typed.runtime.ServiceAdministration.ImportProgress;
 import dev.seaworthy.typed.runtime.ServiceAdministration.Refusal;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
@@ -19,8 +20,10 @@ import java.util.Set;
  * written once, however often the import is interrupted.
  */
 record Importer(Definition definition, OpenTransaction tx) {
-    /** Has the id of the unfinished import, and the number of its items that are written. It is no row. */
+    /** Has the progress of the last import. It is no row. */
     private static final byte[] PROGRESS_KEY = {0, 3};
+
+    private static final ValueFormat<ImportProgress> PROGRESS = ValueFormat.of(ImportProgress.class, "the progress");
 
     // The values of State.SUSPENDED_KEY.
     private static final byte[] BY_OPERATOR = {'1'};
@@ -30,11 +33,16 @@ record Importer(Definition definition, OpenTransaction tx) {
         return tx.write(State.SUSPENDED_KEY, isSuspended ? BY_OPERATOR : null);
     }
 
-    Optional<Long> progressOf(String id) {
-        return Optional.ofNullable(tx.read(PROGRESS_KEY))
-                .map(it -> new Fields("the progress", Json.ofEncoded(it)))
-                .filter(it -> it.get("id", String.class).equals(id))
-                .map(it -> it.get("items", Long.class));
+    Optional<ImportProgress> progress() {
+        return Optional.ofNullable(tx.read(PROGRESS_KEY)).map(it -> PROGRESS.decode(it, 1));
+    }
+
+    Optional<ImportProgress> unfinished() {
+        return progress().filter(it -> !it.isComplete());
+    }
+
+    void forget() {
+        tx.write(PROGRESS_KEY, null);
     }
 
     /** See {@link ServiceAdministration#$checkImport}. */
@@ -66,32 +74,33 @@ record Importer(Definition definition, OpenTransaction tx) {
     private void requireUnused(OutboxFormat outbox, Set<String> known) {
         String name = outbox.declaration.name();
         byte[] prefix = outbox.bytes.prefix;
-        if (known.add(name) && tx.guard.control.next(tx.rows().scan(prefix, Rows.endOf(prefix), false)) != null) {
+        boolean mayBeOfImport = unfinished().filter(ImportProgress::suspends).isPresent();
+        if (!mayBeOfImport
+                && known.add(name)
+                && tx.guard.control.next(tx.rows().scan(prefix, Rows.endOf(prefix), false)) != null) {
             throw new Conflict("this service has used its outbox " + name
                     + " already: import into a new service, or remove the lines of that outbox");
         }
     }
 
     void write(String id, long from, List<Json> items, boolean suspends) {
-        if (progressOf(id).orElse(0L) != from) {
+        if (!unfinished().map(it -> it.id().equals(id) && it.items() == from).orElse(from == 0)) {
             throw new Conflict("another import is running: wait for its end, and repeat this one");
         }
         ItemWriter writer = new ItemWriter(definition, tx);
         items.forEach(it -> Administrator.checked(() -> writer.write(it)));
-        tx.write(
-                PROGRESS_KEY,
-                Json.object("id", id, "items", from + items.size()).bytes());
+        tx.write(PROGRESS_KEY, PROGRESS.encode(new ImportProgress(id, from + items.size(), suspends, false), 1));
         if (suspends && tx.read(State.SUSPENDED_KEY) == null) {
             tx.write(State.SUSPENDED_KEY, BY_IMPORT);
         }
     }
 
     void end(String id) {
-        if (progressOf(id).isPresent()) {
-            tx.write(PROGRESS_KEY, null);
+        unfinished().filter(it -> it.id().equals(id)).ifPresent(it -> {
+            tx.write(PROGRESS_KEY, PROGRESS.encode(new ImportProgress(id, it.items(), it.suspends(), true), 1));
             if (Arrays.equals(tx.read(State.SUSPENDED_KEY), BY_IMPORT)) {
                 suspend(false);
             }
-        }
+        });
     }
 }

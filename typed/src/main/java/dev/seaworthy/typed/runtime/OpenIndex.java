@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Scan;
+import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.store.Rows;
 import java.util.Arrays;
 import java.util.Map;
@@ -42,8 +43,10 @@ record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
     }
 
     private RejectedException conflict(byte[] prefix, byte[] rowKey) {
-        byte[] holder = format.index.isUnique() ? holderOf(prefix) : null;
-        return holder == null || Arrays.equals(holder, rowKey)
+        // The row's own entry is not looked at, because its stored value may be invalid.
+        return !format.index.isUnique()
+                        || Arrays.equals(tx.read(prefix), format.entryValue(rowKey))
+                        || holderOf(prefix) == null
                 ? null
                 : new RejectedException("another row has this key of the unique index " + format.name);
     }
@@ -75,6 +78,15 @@ record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
         tx.guard.control.onRead(rowKey, stored);
         V row = stored == null ? null : format.table.values.decode(stored, tx.version());
         return Arrays.equals(storedPrefixOf(row), prefix) ? row : null;
+    }
+
+    /** Whether a stored row has another key by now. One that its record refuses may have any. */
+    boolean isStale(byte[] prefix, byte[] stored) {
+        try {
+            return !Arrays.equals(storedPrefixOf(format.table.values.decode(stored, tx.version())), prefix);
+        } catch (InvalidValueException e) {
+            return false;
+        }
     }
 
     Scan<K, V> find(I key) {

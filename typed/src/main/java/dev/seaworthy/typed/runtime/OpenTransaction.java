@@ -208,6 +208,13 @@ final class OpenTransaction implements Transaction {
         return all;
     }
 
+    /** See {@link OpenIndex#isStale}. Without the user's code, that cannot be known. */
+    boolean isStaleEntry(String index, byte[] prefix, byte[] row) {
+        return definition != null
+                && definition.indexes.values().stream()
+                        .anyMatch(it -> it.name.equals(index) && new OpenIndex<>(it, this).isStale(prefix, row));
+    }
+
     /** A row that its record no longer accepts must remain replaceable. Its entries in indexes then do not count. */
     private <V> V decodeIfValid(TableFormat<?, V> format, byte[] stored) {
         try {

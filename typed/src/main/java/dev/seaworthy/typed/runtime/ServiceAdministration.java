@@ -88,9 +88,21 @@ public interface ServiceAdministration {
     /** Suspends or resumes the timers and the outboxes. Returns whether they were suspended. */
     boolean $suspend(boolean isSuspended) throws Refusal;
 
-    /** How many items of the unfinished import with this id are written; empty if there is no such import. */
+    /**
+     * How far the last import has come.
+     *
+     * @param id that of its file
+     * @param items how many are written
+     * @param suspends whether timers and outboxes must wait for its end
+     */
+    record ImportProgress(String id, long items, boolean suspends, boolean isComplete) {}
+
+    /** Empty if there was no import. */
     @Query
-    Optional<Long> $imported(String id) throws Refusal;
+    Optional<ImportProgress> $lastImport() throws Refusal;
+
+    /** Forgets that progress, so that any import can begin. */
+    void $forgetImport() throws Refusal;
 
     /**
      * Tries an import without an effect. Returns for each item the digests of what no other item may have, up to the
@@ -107,6 +119,6 @@ public interface ServiceAdministration {
      */
     void $import(String id, long from, List<Json> items, boolean suspends) throws Refusal;
 
-    /** Forgets the progress of an import, and resumes what only it has suspended. */
+    /** Marks an import as complete, and resumes what only it has suspended. */
     void $endImport(String id) throws Refusal;
 }

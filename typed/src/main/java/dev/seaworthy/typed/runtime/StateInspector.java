@@ -76,6 +76,7 @@ public final class StateInspector {
         all.put("version", state.version());
         all.put("position", state.position());
         all.put("suspended", tx.read(State.SUSPENDED_KEY) != null);
+        all.put("importing", new Importer(null, tx).unfinished().isPresent());
         all.put("parkedTimers", tx.count(TableFormat.PARKED));
         all.put(
                 "methods",
@@ -160,14 +161,16 @@ public final class StateInspector {
         return index.substring(0, index.indexOf('.'));
     }
 
-    /** The requests whose items are the whole state, in the order of an export. */
+    /**
+     * The requests whose items are the whole state. Ids come first, so that no call during an import gets that of a
+     * row.
+     */
     public List<Json> requestsOfExport() {
         return Stream.of(
+                        List.of(Json.object("all", "sequences"), Json.object("all", "keys")),
                         each("table", (name, path) -> Json.object("table", name)),
                         each("outbox", (name, path) -> Json.object("outbox", name)),
-                        Stream.of("sequences", "keys", "parked", "timers")
-                                .map(it -> Json.object("all", it))
-                                .toList())
+                        List.of(Json.object("all", "parked"), Json.object("all", "timers")))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -305,7 +308,7 @@ public final class StateInspector {
             Json indexKey = indexKeys.read(in);
             byte[] rowKey = IndexFormat.rowKeyOf(TableFormat.prefixOf(table), isUnique, in.toBytes(), key, value);
             byte[] row = tx.read(rowKey);
-            return row == null
+            return row == null || tx.isStaleEntry(name, in.toBytes(), row)
                     ? null
                     : Json.object(
                             "indexKey",
@@ -328,7 +331,7 @@ public final class StateInspector {
 
     static NotFound notFound(Schema schema, String kind, String name) {
         List<String> names = schema.namesOf(kind);
-        return new NotFound("the service has no " + kind + " " + Failures.abbreviate(name)
+        return new NotFound("the service has no " + kind + " " + Json.of(Failures.abbreviate(name))
                 + (names.isEmpty() ? "" : "; it has " + String.join(", ", names)));
     }
 
