@@ -1,4 +1,4 @@
-package src.main;
+package dev.seaworthy.client;
 
 import dev.seaworthy.etcd.groups.CancelPlanRequest;
 import dev.seaworthy.etcd.groups.DrainLeadersRequest;
