@@ -105,8 +105,11 @@ public final class GroupMessages {
         return response.build();
     }
 
-    private static ReplicaStatusResponse withPlacement(HostCalls calls, HostStatus host, GroupStatus group) {
-        ReplicaStatusResponse replica = status(calls, group);
+    private static ReplicaStatusResponse withPlacement(HostCalls calls, HostHealth health, GroupStatus group) {
+        HostStatus host = health.status();
+        ReplicaStatusResponse replica = status(calls, group).toBuilder()
+                .setHealth(GroupHealth.of(group, host, Health.isDiskUsable(health.disk())))
+                .build();
         return host.catalogLeaderId() == 0 || group.placement() == null
                 ? replica
                 : replica.toBuilder()
@@ -121,7 +124,7 @@ public final class GroupMessages {
         HostStatus host = health.status();
         List<ReplicaStatusResponse> page =
                 loop.groupIdsAfter(request.getAfter(), request.getWithReplicas() ? PAGE_REPLICAS_MAX : 0).stream()
-                        .map(it -> withPlacement(calls, host, loop.status(it)))
+                        .map(it -> withPlacement(calls, health, loop.status(it)))
                         .toList();
         return HostStatusResponse.newBuilder()
                 .setCatalog(status(calls, loop.status(GroupCatalog.GROUP_ID)))

@@ -42,6 +42,9 @@ public final class ReplicaMessages {
         replica.configuration().voters().forEach(it -> details.addVoters(id(it)));
         replica.configuration().outgoing().forEach(it -> details.addOutgoing(id(it)));
         replica.configuration().learners().forEach(it -> details.addLearners(id(it)));
+        replica.peers()
+                .forEach(it ->
+                        details.addPeersBuilder().setNode(it.member().nodeId()).setMatchIndex(it.matchIndex()));
         return details.build();
     }
 
