@@ -196,6 +196,24 @@
     </build>
 
     <profiles>
+        <!-- The browser of the checker's tests. A quick build compiles no tests. -->
+        <profile>
+            <id>browser</id>
+            <activation>
+                <property>
+                    <name>!quick</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.seaworthy</groupId>
+                    <artifactId>seaworthy-checker</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
         <!-- -Prelease: beside what the parent makes, the command as an archive for deploy/install.sh. -->
         <profile>
             <id>release</id>

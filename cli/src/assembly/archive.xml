@@ -166,7 +166,7 @@
             <!-- These need a checkout. -->
             <excludes>
                 <exclude>build-site</exclude>
-                <exclude>images/render-report.sh</exclude>
+                <exclude>images/render-*.sh</exclude>
             </excludes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>

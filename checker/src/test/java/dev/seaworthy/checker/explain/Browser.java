@@ -61,6 +61,11 @@ public final class Browser implements AutoCloseable {
 
     /** Opens a page in a window of this size in pixels. */
     public static Browser open(Path program, Path page, int width, int height, boolean dark) throws Exception {
+        return open(program, page.toUri(), width, height, dark);
+    }
+
+    /** The same for a page of a server. */
+    public static Browser open(Path program, URI page, int width, int height, boolean dark) throws Exception {
         Path profile = Files.createTempDirectory("chromium");
         ProcessBuilder command = new ProcessBuilder(
                         program.toString(),
@@ -84,15 +89,32 @@ public final class Browser implements AutoCloseable {
         Process process = command.start();
         Browser browser = new Browser(process, profile, address(process));
         browser.attach();
+        browser.prefer(dark);
+        browser.navigate(page);
+        return browser;
+    }
+
+    private void prefer(boolean dark) throws Exception {
         String scheme = dark ? "dark" : "light";
-        browser.call(
+        call(
                 "Emulation.setEmulatedMedia",
                 "\"media\":\"screen\",\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]");
-        browser.call("Page.navigate", "\"url\":\"" + page.toUri() + "\"");
-        while (!browser.evaluate("location.protocol + document.readyState").equals("file:complete")) {
+    }
+
+    /** Changes the size of the page in pixels, and its color scheme. */
+    public void emulate(int width, int height, boolean dark) throws Exception {
+        prefer(dark);
+        call(
+                "Emulation.setDeviceMetricsOverride",
+                "\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false");
+    }
+
+    /** Loads another document. */
+    public void navigate(URI page) throws Exception {
+        call("Page.navigate", "\"url\":\"" + page + "\"");
+        while (!evaluate("location.protocol + document.readyState").equals(page.getScheme() + ":complete")) {
             Thread.onSpinWait();
         }
-        return browser;
     }
 
     private static URI address(Process process) throws IOException {

@@ -137,7 +137,11 @@ final class Deployment implements AutoCloseable {
     }
 
     CompletableFuture<StateMachineHandle> createGroup(long id) {
-        return ofHosts.createGroup(id, nodes()).thenApply(created -> ofHosts.group(id));
+        return createGroup(id, nodes());
+    }
+
+    CompletableFuture<StateMachineHandle> createGroup(long id, List<Long> nodes) {
+        return ofHosts.createGroup(id, nodes).thenApply(created -> ofHosts.group(id));
     }
 
     <S> ServiceClient<S> client(Class<S> type) {

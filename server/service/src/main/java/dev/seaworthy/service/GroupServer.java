@@ -49,6 +49,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.BindableService;
 import io.grpc.Server;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -240,9 +241,15 @@ public final class GroupServer implements AutoCloseable {
         ServiceGateway.Backend typed = new ServiceGateway.Backend(
                 (connection, headers) -> CompletableFuture.completedFuture(CallerNames.of(connection)),
                 group -> group.orElse(0) > 0 ? client.group(group.getAsLong()) : null);
+        GroupsService groups = new GroupsService(calls, settings.requestBytesMax);
+        ServerInterceptor counter =
+                meters.calls(List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor()));
+        // The gateway parses requests itself, and has paths only for the methods that report a status.
+        ServerServiceDefinition asJson = ServerInterceptors.intercept(
+                groups, wanted.administrators.stream().toList());
         HttpGateway http = new HttpGateway(
                 pages,
-                List.of(backups),
+                List.of(backups, ServerInterceptors.intercept(asJson, callers, counter)),
                 List.of(callers),
                 MessageLimits.forRequests(settings.requestBytesMax, 0),
                 typed);
@@ -250,11 +257,9 @@ public final class GroupServer implements AutoCloseable {
         Server server = GrpcEndpoints.listen(address, tls, settings.plaintextAnywhere, threads.clients(), limit, http)
                 .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
-                .intercept(meters.calls(
-                        List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
+                .intercept(counter)
                 .addTransportFilter(callers)
-                .addService(ServerInterceptors.intercept(
-                        guarded(new GroupsService(calls, settings.requestBytesMax), wanted), callers))
+                .addService(ServerInterceptors.intercept(guarded(groups, wanted), callers))
                 .addService(backups)
                 .build();
         listeners.start(server, address);

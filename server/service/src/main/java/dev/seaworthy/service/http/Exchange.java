@@ -212,6 +212,9 @@ final class Exchange {
     private void describe(HttpResponse response, String type) {
         HttpConventions.describe(response, type);
         HttpUtil.setKeepAlive(response, !closesConnection);
+        if (StatusPage.fileAt(request.uri()) != null) {
+            response.headers().set(HttpHeaderNames.CONTENT_SECURITY_POLICY, StatusPage.POLICY);
+        }
         if (response.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
             response.headers()
                     .set(

@@ -125,6 +125,11 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
             text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many pages are asked for at once");
             return;
         }
+        OpsResponse file = StatusPage.fileAt(request.uri());
+        if (file != null) {
+            page(file);
+            return;
+        }
         CompletionStage<Void> unused = gateway.pages()
                 .answer(request.uri(), request.headers().get(HttpHeaderNames.ACCEPT, ""))
                 .thenAcceptAsync(this::page, exchange::execute);

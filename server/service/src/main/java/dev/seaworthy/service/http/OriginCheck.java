@@ -19,6 +19,14 @@ final class OriginCheck {
 
     private static final Set<String> METHODS_OF_PAGE = Set.of("$describe", "$scan", "$calls");
 
+    private static final Set<String> PATHS_OF_PAGE = Set.of(
+            "/v3/auth/authenticate",
+            "/v3/auth/status",
+            "/v3/maintenance/status",
+            "/v3/cluster/member/list",
+            "/v3/groups/host/status",
+            "/v3/groups/replica/status");
+
     private OriginCheck() {}
 
     /** Null if the POST may be served. Only browsers send the header {@code Origin}. */
@@ -43,7 +51,8 @@ final class OriginCheck {
     }
 
     private static boolean isForPage(HttpRequest request) {
-        ServiceGateway.Target target = ServiceGateway.Target.of(Routes.pathOf(request.uri()));
-        return target != null && METHODS_OF_PAGE.contains(target.method());
+        String path = Routes.pathOf(request.uri());
+        ServiceGateway.Target target = ServiceGateway.Target.of(path);
+        return target == null ? PATHS_OF_PAGE.contains(path) : METHODS_OF_PAGE.contains(target.method());
     }
 }

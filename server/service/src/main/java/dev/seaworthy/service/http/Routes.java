@@ -21,7 +21,10 @@ final class Routes {
     private static final Set<String> WAIT_INDEFINITELY =
             Set.of("Watch/Watch", "Election/Observe", "Election/Campaign", "Lock/Lock");
 
-    /** maintenance/hash calls HashKV, as in etcd 3.4; its response has all fields of that of Hash. */
+    /**
+     * maintenance/hash calls HashKV, as in etcd 3.4; its response has all fields of that of Hash. The paths under
+     * groups are not etcd's.
+     */
     private static final String TABLE = """
             kv/range                        KV/Range
             kv/put                          KV/Put
@@ -74,6 +77,8 @@ final class Routes {
             election/leader                 Election/Leader
             election/observe                Election/Observe
             election/resign                 Election/Resign
+            groups/host/status              Groups/HostStatus
+            groups/replica/status           Groups/ReplicaStatus
             """;
 
     /** A method that a path calls. */
