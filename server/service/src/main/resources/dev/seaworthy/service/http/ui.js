@@ -47,7 +47,9 @@ async function post(path, body, signal) {
   }
   const message = text.startsWith('{') ? JSON.parse(text).message : text;
   const prefix = {403: 'Permission denied: ', 503: 'Unavailable: '}[response.status] ?? '';
-  throw Object.assign(new Error(prefix + message.replace(/^(etcdserver|seaworthy): /, '')), {
+  const reason = message.replace(/^(etcdserver|seaworthy): /, '')
+      .replace(/^permission denied$/, 'this user lacks the role for it');
+  throw Object.assign(new Error(prefix + reason), {
     status: response.status,
     // etcd calls a missing user an invalid argument.
     needsLogin: response.status === 401 || message === 'etcdserver: user name is empty',
