@@ -100,7 +100,7 @@ class DependencyRulesTest {
             entry("recovery", Set.of("common")),
             entry("node", Set.of("common", "etcdflags", "recovery")),
             entry("client", Set.of("common", "etcdflags", "node", "recovery")),
-            entry("service", Set.of("common")),
+            entry("service", Set.of("common", "recovery")),
             entry("check", Set.of("common")),
             entry("zoo", Set.of("common")),
             entry("mutation", Set.of("common", "zoo", "shard")),
