@@ -2,6 +2,7 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.catalog.HostTable;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
@@ -62,6 +63,11 @@ public final class HostRemoval {
         if (runs && groups > 0) {
             // It would no longer learn of changes of the catalog, and so would run its replicas forever.
             return Optional.of(node + " runs, and has replicas (" + groups + "): move their groups first");
+        }
+        HostTable table = host.placement().table();
+        if (runs && table.plan() != null && table.drainOf(leaving) == null) {
+            return Optional.of(
+                    node + " may get replicas from the plan in progress: replace the host, or cancel the plan first");
         }
         List<Long> dependent = force ? List.of() : groupsThatNeed(host, leaving);
         return dependent.isEmpty()

@@ -119,7 +119,8 @@ public final class Planner {
     private long repair(int group) {
         int[] hosts = replicas[group];
         int first = topology.firstFor(groups.get(group).groupId());
-        boolean moves = rebalances || hasDrained(hosts);
+        // A move to a host that was removed would never end.
+        boolean moves = rebalances || hasDrained(hosts) || groups.get(group).moving();
         long searches = 0;
         for (int i = 0; moves && i < hosts.length; i++) {
             if (isDrained(hosts[i])) {
@@ -131,7 +132,11 @@ public final class Planner {
         for (int i = 0; moves && i < hosts.length; i++) {
             if (hosts[i] == NONE) {
                 searches++;
-                exchange(hosts, i, topology.bestFor(hosts, i, loads, first));
+                int best = topology.bestFor(hosts, i, loads, first);
+                int former = topology.formerHostOf(groups.get(group), hosts);
+                boolean returns = former != NONE
+                        && (best == NONE || topology.neighbors(hosts, i, former) < topology.neighbors(hosts, i, best));
+                exchange(hosts, i, returns ? former : best);
             }
         }
         if (rebalances && !groups.get(group).moving()) {

@@ -57,6 +57,16 @@ public final class Topology {
         return count == all.length ? all : Arrays.copyOf(all, count);
     }
 
+    /** A host that a group's move was to leave, and that is not among these; {@link #NONE} if there is none. */
+    int formerHostOf(GroupPlacement group, int[] replicas) {
+        return group.replicas().stream()
+                .filter(it -> !it.wanted())
+                .mapToInt(it -> numbers.getOrDefault(it.host(), NONE))
+                .filter(host -> host != NONE && Arrays.stream(replicas).noneMatch(it -> it == host))
+                .findFirst()
+                .orElse(NONE);
+    }
+
     /** How many of a group's replicas are in the zone of a host, apart from the one in this position. */
     int neighbors(int[] replicas, int except, int host) {
         int count = 0;

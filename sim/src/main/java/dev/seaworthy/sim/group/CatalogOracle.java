@@ -3,7 +3,9 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.CatalogBatch;
 import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.catalog.HostCommand;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.group.GroupReply;
@@ -97,6 +99,7 @@ public final class CatalogOracle implements CatalogChange.Monitor {
     /** A recovered catalog skips the versions that the lost hosts may have used. */
     public void onRecovered() {
         version += 1L << 32;
+        cluster.plans.onRecovered();
     }
 
     SortedSet<Long> deleted() {
@@ -122,7 +125,14 @@ public final class CatalogOracle implements CatalogChange.Monitor {
         CatalogBatch last = lastBatches.get(batch.host());
         if (last == null || age.compare(batch, last) > 0) {
             lastBatches.put(batch.host(), batch);
-            batch.commands().forEach(command -> execute(batch.host().nodeId(), command));
+            List<GroupOutcome> outcomes = cluster.plans.isEnabled() ? cluster.plans.execute(batch) : null;
+            for (int i = 0; i < batch.commands().size(); i++) {
+                if (!(batch.commands().get(i) instanceof HostCommand ofHosts)) {
+                    execute(batch.host().nodeId(), batch.commands().get(i));
+                } else if (outcomes.get(i) instanceof GroupOutcome.Done) {
+                    executeOfHosts(batch.host().nodeId(), ofHosts);
+                }
+            }
         }
         TreeMap<Long, Entry> found = new TreeMap<>();
         placements.forEach(placement -> found.put(placement.groupId(), Entry.of(placement)));
@@ -155,6 +165,20 @@ public final class CatalogOracle implements CatalogChange.Monitor {
         }
     }
 
+    private void executeOfHosts(long viaNodeId, HostCommand command) {
+        cluster.trace((int) viaNodeId, GroupCatalog.GROUP_ID, () -> "has its command '" + command + "' executed");
+        cluster.plans.onExecuted(command);
+        if (command instanceof HostCommand.PlannedMove planned) {
+            CatalogCommand.Move move = planned.move();
+            Entry current = entries.get(move.groupId());
+            if (current != null
+                    && current.version() == move.expectedVersion()
+                    && place(move.groupId(), move.hosts(), move.groupsPerHostMax())) {
+                cluster.plans.onMoved(move, current.target(), current.holders());
+            }
+        }
+    }
+
     private void execute(long viaNodeId, CatalogCommand command) {
         long groupId = command.groupId();
         cluster.trace(
@@ -165,7 +189,8 @@ public final class CatalogOracle implements CatalogChange.Monitor {
         if (command instanceof CatalogCommand.Create create) {
             if (current == null
                     && !deleted.contains(groupId)
-                    && place(groupId, create.hosts(), create.groupsPerHostMax())) {
+                    && place(groupId, create.hosts(), create.groupsPerHostMax())
+                    && groupId < PlanOracle.FIRST_PLACED_GROUP) {
                 count(viaNodeId, Verb.CREATE, groupId, nodeIds(create.hosts()));
             }
         } else if (command instanceof CatalogCommand.Move move) {
@@ -185,10 +210,12 @@ public final class CatalogOracle implements CatalogChange.Monitor {
             if (current != null && current.moving() && current.version() == finish.version()) {
                 version++;
                 entries.put(groupId, new Entry(current.version(), current.target(), current.target(), false));
+                cluster.plans.onMoveEnded(groupId);
             }
-        } else if (command instanceof CatalogCommand.Delete && entries.remove(groupId) != null) {
+        } else if (entries.remove(groupId) != null) {
             version++;
             deleted.add(groupId);
+            cluster.plans.onMoveEnded(groupId);
             count(viaNodeId, Verb.DELETE, groupId, List.of());
         }
     }

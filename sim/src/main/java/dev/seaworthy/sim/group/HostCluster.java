@@ -46,6 +46,7 @@ public final class HostCluster implements ServedHosts {
 
     public final GroupGhost catalogGroup;
     public final CatalogOracle catalog;
+    public final PlanOracle plans;
     final TimingOracle timing;
     public final ClientNetwork clients;
 
@@ -74,6 +75,7 @@ public final class HostCluster implements ServedHosts {
         }
 
         catalog = new CatalogOracle(this);
+        plans = new PlanOracle(this);
         timing = new TimingOracle(world, this);
         Configuration founders = world.initialConfiguration();
         catalogGroup = new GroupGhost(this, GroupCatalog.GROUP_ID, founders);

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.HostRecord;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Status;
@@ -23,6 +24,7 @@ import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.group.served.ClientPort;
+import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.HealthOracle;
@@ -122,6 +124,19 @@ public final class HostProcess implements HostObserver {
                 cluster.spec.options(),
                 digests,
                 new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
+        if (cluster.plans.isEnabled() && !machine.runsOldRelease) {
+            // A new address at every other start.
+            String clients = "n" + machine.id + ":" + number / 2;
+            host.registry()
+                    .describe(
+                            new HostRecord(
+                                    machine.member(),
+                                    JoinRequests.addressOf(machine.id),
+                                    clients,
+                                    cluster.plans.zoneOf(machine.id)),
+                            true,
+                            records -> {});
+        }
         Oracles catalog = cluster.catalogGroup.oracles;
         port = new ClientPort(
                 cluster.clients,

@@ -32,7 +32,9 @@ public enum Variation {
     /** Some watch streams are not read until the heal, and a few unread events fill the memory for all streams. */
     STALLED_WATCHERS(40),
     /** When hosts are at rest, a backup of a database meets a damaged block, with or without a quorum. */
-    DAMAGED_BACKUPS(60);
+    DAMAGED_BACKUPS(60),
+    /** Hosts register their zones, a zone loses power, and the operator drains, replaces and rebalances them. */
+    PLANS(50);
 
     private final int percent;
 

@@ -72,6 +72,9 @@ final class GroupOperator {
     /** The groups as they were last listed. */
     private List<GroupPlacement> listed = List.of();
 
+    /** The unwanted hosts whose groups it does not move, because a plan is to do that. */
+    private final Set<Long> leftToPlans = new TreeSet<>();
+
     private boolean listing;
     private boolean isSuspended;
 
@@ -221,6 +224,22 @@ final class GroupOperator {
         }
     }
 
+    /** Like {@link #removeHost}, but acts only when the plans have ended. Returns whether the host is to go. */
+    boolean leaveToPlan(SimHost host) {
+        long node = host.id;
+        if (wanted.size() <= SAFE_REPLICAS || hosts.hasUndecided(host) || !wanted.remove(node)) {
+            return false;
+        }
+        hosts.countUndecided(List.of(node), 1);
+        return leftToPlans.add(node);
+    }
+
+    void onPlansEnded() {
+        hosts.countUndecided(List.copyOf(leftToPlans), -1);
+        unfinished |= !leftToPlans.isEmpty();
+        leftToPlans.clear();
+    }
+
     /** Makes no repairs while a procedure runs, and then gives up the hosts that it has fenced. */
     void suspendDuring(Runnable procedure) {
         isSuspended = true;
@@ -343,6 +362,7 @@ final class GroupOperator {
 
     private boolean isOnWantedDisk(GroupPlacement.Assignment replica) {
         long node = replica.host().nodeId();
-        return wanted.contains(node) && cluster.host(node).member().equals(replica.host());
+        return (wanted.contains(node) || leftToPlans.contains(node))
+                && cluster.host(node).member().equals(replica.host());
     }
 }

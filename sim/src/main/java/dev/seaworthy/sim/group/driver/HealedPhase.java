@@ -10,6 +10,7 @@ import dev.seaworthy.sim.scenario.Variation;
 import dev.seaworthy.sim.world.World;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * What hosts must do after the heal: come to rest without any request, answer a client in every group, come to rest
@@ -45,12 +46,18 @@ final class HealedPhase {
     void inspect() {
 
         new RemovedHostOracle(world, cluster).checkRemovalRule();
-        repaired = operator.inspect();
+        boolean hasEndedPlans = steps.plans.inspect();
+        repaired = operator.inspect() && hasEndedPlans;
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }
 
     void onHealed() {
-        awaitService(() -> new GroupBackupOracle(cluster).checkDatabase(this::damageBackup));
+        Consumer<Runnable> afterPlan = then -> {
+            repaired = false;
+            awaitRest(world.now(), then);
+        };
+        awaitService(() -> steps.plans.checkAtRest(
+                afterPlan, () -> new GroupBackupOracle(cluster).checkDatabase(this::damageBackup)));
     }
 
     private void damageBackup() {

@@ -68,6 +68,10 @@ final class HostOperator {
         }
     }
 
+    boolean hasUndecided(SimHost host) {
+        return undecided[host.id] > 0;
+    }
+
     /** Whether the machines, or their reports, differ from the last list of hosts. */
     boolean mayHaveWork() {
         return wanted.stream().anyMatch(node -> !hasItsRole(node, listed))

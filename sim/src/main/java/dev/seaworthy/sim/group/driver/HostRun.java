@@ -67,6 +67,7 @@ public final class HostRun implements Cluster {
                 });
             }
         }
+        steps.plans.start();
         healed.inspect();
         checkPeriodically(new ProbeMonitor(
                 world, new HostProcesses(world, cluster), cluster.spec.hosts().stalledNanos()));

@@ -43,6 +43,7 @@ final class StepRunner {
     private final World world;
     private final HostCluster cluster;
     private final GroupOperator operator;
+    final PlanOperator plans;
 
     /** The draws of the final disaster; null unless one is planned. */
     DrawSequence disaster;
@@ -55,6 +56,7 @@ final class StepRunner {
         this.cluster = cluster;
         world = cluster.world;
         this.operator = operator;
+        plans = new PlanOperator(cluster, operator);
     }
 
     /** Whether a client has not ended. */
@@ -94,7 +96,13 @@ final class StepRunner {
                 }
             }
             case ADD_HOST -> operator.addHost();
-            case REMOVE_HOST -> operator.removeHost(host);
+            case REMOVE_HOST -> {
+                if (cluster.plans.isEnabled()) {
+                    plans.replace(host, outcome -> {});
+                } else {
+                    operator.removeHost(host);
+                }
+            }
 
             case CALLS, TRIGGERED_MOVE, FLOOD, SLOW_GROUP, THROWING_MACHINE, TRANSFER, SNAPSHOT -> {
                 if (group != null) {
