@@ -5,6 +5,7 @@ import dev.seaworthy.bench.embedded.EmbeddedBench;
 import dev.seaworthy.bench.node.LargeStoreBench;
 import dev.seaworthy.bench.node.NodeBench;
 import dev.seaworthy.bench.node.RestartBench;
+import dev.seaworthy.bench.placement.PlacementBench;
 import dev.seaworthy.bench.typed.TypedBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Spec;
             EmbeddedBench.class,
             LargeStoreBench.class,
             NodeBench.class,
+            PlacementBench.class,
             RestartBench.class,
             TypedBench.class
         })

@@ -5,6 +5,7 @@ import dev.seaworthy.cli.client.DeleteCommand;
 import dev.seaworthy.cli.client.ElectCommand;
 import dev.seaworthy.cli.client.GetCommand;
 import dev.seaworthy.cli.client.GroupCommand;
+import dev.seaworthy.cli.client.HostsCommand;
 import dev.seaworthy.cli.client.ImportCommand;
 import dev.seaworthy.cli.client.LeaseCommand;
 import dev.seaworthy.cli.client.LockCommand;
@@ -31,7 +32,7 @@ import java.util.List;
 final class OperatorCommands {
     /** In the order of the help. */
     static final List<String> NAMES = List.of(("cluster init node put get delete txn watch lease lock elect auth user"
-                    + " role status member transfer group service snapshot import recover storage options")
+                    + " role status member transfer group host service snapshot import recover storage options")
             .split(" "));
 
     private OperatorCommands() {}
@@ -57,6 +58,7 @@ final class OperatorCommands {
             case "member" -> new MemberCommand();
             case "transfer" -> new TransferCommand();
             case "group" -> new GroupCommand();
+            case "host" -> new HostsCommand();
             case "service" -> new ServiceCommand(context);
             case "snapshot" -> new SnapshotCommand(context);
             case "import" -> new ImportCommand(context);

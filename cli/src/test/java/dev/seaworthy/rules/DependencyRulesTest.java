@@ -88,7 +88,8 @@ class DependencyRulesTest {
                     "durable",
                     Set.of("core", "entry", "host", "session", "machine", "application", "digest", "evaluation")),
             entry("catalog", Set.of("core", "entry", "host")),
-            entry("group", Set.of("core", "entry", "wire", "host", "catalog", "condition", "digest")),
+            entry("placement", Set.of("core", "catalog")),
+            entry("group", Set.of("core", "entry", "wire", "host", "catalog", "placement", "condition", "digest")),
             entry("link", Set.of("wire", "host", "group")),
             entry("health", Set.of("core", "condition", "host", "group")),
             entry("trace", Set.of("core", "entry", "host")));

@@ -2,9 +2,11 @@ package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.CreateAnywhereRequest;
 import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
@@ -42,6 +44,8 @@ public final class GroupCommand implements Runnable {
     private static final String ROW = "%10s  %-8s  %s%n";
     private static final int PAGE = 10_000;
 
+    private static final String CREATED = "was created on";
+
     @Spec
     private CommandSpec spec;
 
@@ -59,6 +63,25 @@ public final class GroupCommand implements Runnable {
         private List<Long> hosts;
     }
 
+    /** A new group, and its hosts or their number. */
+    static final class Creation {
+        @Parameters(paramLabel = "ID", description = "The number of the group, from 1.")
+        private long groupId;
+
+        @Option(
+                names = "--replicas",
+                paramLabel = "N",
+                description = "The number of voters. The cluster chooses their hosts.")
+        private Integer replicas;
+
+        @Option(
+                names = "--hosts",
+                paramLabel = "ID",
+                split = ",",
+                description = "Instead: the numbers of the hosts that are to have a voter each.")
+        private List<Long> hosts;
+    }
+
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "expected create, move, delete or list");
@@ -68,8 +91,23 @@ public final class GroupCommand implements Runnable {
             name = "create",
             mixinStandardHelpOptions = true,
             description = "Create a group with an id that was never used.")
-    int create(@Mixin Placement placement, @Mixin ClientOptions options) {
-        return place(GroupsGrpc.getCreateMethod(), placement, options, "was created on");
+    int create(@Mixin Creation creation, @Mixin ClientOptions options) {
+        long groupId = creation.groupId;
+        if ((creation.hosts == null) == (creation.replicas == null)) {
+            throw new BadInputException("give either the number of replicas, as in --replicas 3, or --hosts");
+        } else if (creation.hosts != null) {
+            return place(GroupsGrpc.getCreateMethod(), groupId, creation.hosts, options, CREATED);
+        }
+        CreateAnywhereRequest request = CreateAnywhereRequest.newBuilder()
+                .setGroup(groupId)
+                .setReplicas(creation.replicas)
+                .build();
+        return options.perform(client -> print(
+                groupId,
+                client.callMutating(GroupsGrpc.getCreateAnywhereMethod(), request)
+                        .getHostsList(),
+                options,
+                CREATED));
     }
 
     @Command(
@@ -78,26 +116,31 @@ public final class GroupCommand implements Runnable {
             description =
                     "Begin to move a group to other hosts, while it serves. 'group list' shows when that has ended.")
     int move(@Mixin Placement placement, @Mixin ClientOptions options) {
-        return place(GroupsGrpc.getMoveMethod(), placement, options, "is moving to");
+        return place(GroupsGrpc.getMoveMethod(), placement.groupId, placement.hosts, options, "is moving to");
     }
 
     private static int place(
             MethodDescriptor<PlaceGroupRequest, ChangeGroupResponse> method,
-            Placement placement,
+            long groupId,
+            List<Long> nodeIds,
             ClientOptions options,
             String verb) {
         return options.perform(client -> {
-            List<Long> hosts = placement.hosts.stream().sorted().toList();
+            List<Long> hosts = nodeIds.stream().sorted().toList();
             ChangeGroupResponse unused = client.callMutating(
                     method,
                     PlaceGroupRequest.newBuilder()
-                            .setGroup(placement.groupId)
+                            .setGroup(groupId)
                             .addAllHosts(hosts)
                             .build());
-            options.print(
-                    describe(Json.object(), placement.groupId, hosts),
-                    "Group " + placement.groupId + " " + verb + " hosts " + joined(hosts) + ".");
+            print(groupId, hosts, options, verb);
         });
+    }
+
+    private static void print(long groupId, List<Long> hosts, ClientOptions options, String verb) {
+        options.print(
+                describe(Json.object(), groupId, hosts),
+                "Group " + groupId + " " + verb + " hosts " + joined(hosts) + ".");
     }
 
     @Command(
@@ -199,7 +242,7 @@ public final class GroupCommand implements Runnable {
         return json;
     }
 
-    private static String joined(List<Long> hosts) {
+    static String joined(List<Long> hosts) {
         return hosts.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -89,7 +89,7 @@ record GroupMembers(GroupOption group, ClientOptions options) {
 
     int replace(long nodeId, long fresh) {
         if (isCatalog()) {
-            throw new BadInputException("a host is replaced in two steps: use 'member remove' and 'member add'");
+            throw new BadInputException("replace a host with 'seaworthy host replace " + nodeId + "'");
         }
         ChangeMembersRequest.Builder change =
                 ChangeMembersRequest.newBuilder().setRemove(requireId(nodeId)).setAdd(requireId(fresh));

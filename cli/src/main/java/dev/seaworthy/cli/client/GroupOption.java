@@ -16,6 +16,12 @@ final class GroupOption {
                     + "List all hosts in --endpoints.")
     private Long id;
 
+    static GroupOption catalog() {
+        GroupOption option = new GroupOption();
+        option.id = CATALOG;
+        return option;
+    }
+
     boolean isGiven() {
         return id != null;
     }

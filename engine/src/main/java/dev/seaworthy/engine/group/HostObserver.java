@@ -3,6 +3,8 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
@@ -36,6 +38,9 @@ public interface HostObserver {
 
     /** The hosts of the cluster, which are the members of the catalog's group, are known or have changed. */
     default void onHosts(Configuration hosts) {}
+
+    /** A plan has emptied a host that it replaces, and this one is about to propose its removal. */
+    default void onRemovingHost(Member leaving, MembershipChange change) {}
 
     /** Another host has been heard from, or has been silent for the minimum election timeout. */
     default void onPeerChanged(long nodeId, boolean up) {}

@@ -149,9 +149,10 @@ final class PlanExecutor {
                 placement.submit(new HostCommand.EndPlan(version), outcome -> isBusy = false);
             } else {
                 Group group = host.groups.get(GroupCatalog.GROUP_ID);
-                group.changeMembership(
-                        new MembershipChange(group.core().configurationIndex(), hosts.without(leaving)),
-                        outcome -> isBusy = false);
+                MembershipChange change =
+                        new MembershipChange(group.core().configurationIndex(), hosts.without(leaving));
+                host.ports.observer().onRemovingHost(leaving, change);
+                group.changeMembership(change, outcome -> isBusy = false);
             }
         });
     }

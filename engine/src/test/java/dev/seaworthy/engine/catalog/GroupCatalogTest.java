@@ -2,6 +2,7 @@ package dev.seaworthy.engine.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,22 @@ class GroupCatalogTest {
             + "00000001" + "0000000000000008"
             + "00000001" + "0000000000000001000000000000000a" + "0000000000000003" + "0000000000000004"
             + "00000005" + "0000000000";
+
+    private static final String HOST_A = "0000000000000001000000000000000a";
+    private static final String HOST_B = "0000000000000002000000000000000b";
+    private static final String RECORD = HOST_A + "000170" + "000163" + "00017a";
+    private static final String DRAIN = HOST_A + "0000000000000002" + "01";
+
+    /** One command of each kind about hosts. */
+    private static final String HOST_BATCH = "01" + HOST_A + "0000000000000001" + "0000000000000001" + "0005"
+            + "48" + RECORD
+            + "50" + "01" + DRAIN + "00000003" + "00000004"
+            + "4c" + "0000000000000002" + "56" + "0000000000000001" + "01" + HOST_B + "00000002" + "0000000000000001"
+            + "55" + HOST_B
+            + "45" + "0000000000000001";
+
+    private static final String HOST_TABLE = "0000000000000002" + "00000001" + RECORD + "00000001" + DRAIN + "00000001"
+            + "0000000000000001" + "01" + "00" + "00000003" + "00000004" + "00000000";
 
     private final List<Long> changed = new ArrayList<>();
     private final GroupCatalog catalog = new GroupCatalog(changed::add);
@@ -131,6 +148,53 @@ class GroupCatalogTest {
         assertEquals(DONE, execute(new Move(2, List.of(A, B), LIMIT)));
         execute(new Delete(1));
         assertEquals(DONE, execute(new Move(3, List.of(A, B), LIMIT)));
+    }
+
+    @Test
+    void planRefusesMovesBeyondItsLimitAndForOtherGoals() {
+        execute(new Create(1, List.of(A), LIMIT));
+        execute(new Create(2, List.of(A), LIMIT));
+        execute(new HostCommand.BeginPlan(new HostTable.Drain(A, 0, true), 1, 2));
+        HostCommand second = plannedMove(2);
+
+        assertEquals(DONE, execute(plannedMove(1)));
+        assertNotEquals(DONE, execute(second));
+        execute(new FinishMove(1, catalog.placement(1).version()));
+        execute(new HostCommand.Undrain(A));
+        assertNotEquals(DONE, execute(second));
+        assertEquals(DONE, execute(plannedMove(2)));
+        assertEquals(new HostTable.Plan(false, 1, 2, 1), catalog.hosts().plan());
+    }
+
+    @Test
+    void hostsAndTheirPlanKeepTheirBytes() throws IOException {
+        execute(new Create(1, List.of(A), LIMIT));
+        CatalogBatch batch = new CatalogBatch(
+                A,
+                1,
+                1,
+                List.of(
+                        new HostCommand.Register(new HostRecord(A, "p", "c", "z")),
+                        new HostCommand.BeginPlan(new HostTable.Drain(A, 2, true), 3, 4),
+                        new HostCommand.PlannedMove(2, new Move(1, List.of(B), LIMIT, 1)),
+                        new HostCommand.Undrain(B),
+                        new HostCommand.EndPlan(1)));
+        catalog.apply(2, 0, batch.encode());
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        catalog.snapshot().writeTo(snapshot);
+        GroupCatalog restored = new GroupCatalog(groupId -> {});
+        restored.restore(new ByteArrayInputStream(snapshot.toByteArray()));
+
+        assertEquals(HOST_BATCH, HexFormat.of().formatHex(batch.encode()));
+        assertEquals(batch, CatalogBatch.decode(batch.encode()));
+        assertEquals(HOST_TABLE, HexFormat.of().formatHex(restored.hosts().encode()));
+        assertEquals(catalog.placement(1), restored.placement(1));
+    }
+
+    private HostCommand plannedMove(long groupId) {
+        return new HostCommand.PlannedMove(
+                catalog.hosts().version(),
+                new Move(groupId, List.of(B), LIMIT, catalog.placement(groupId).version()));
     }
 
     private GroupOutcome execute(CatalogCommand command) {

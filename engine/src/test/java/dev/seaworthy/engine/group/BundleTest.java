@@ -38,6 +38,15 @@ class BundleTest {
     }
 
     @Test
+    void applicantKeepsItsBytes() {
+        Bundle bundle = new Bundle(1, 2, 3, 4, true, List.of(new Bundle.Applicant("a", 7, List.of(5L))));
+        assertEquals(
+                bytes(HEADER + "4a" + "00000015" + "0000000000000007" + "0000000161" + "0000000000000005"),
+                bundle.encode());
+        assertEquals(bundle, Bundle.decode(bundle.encode()));
+    }
+
+    @Test
     void malformedBundlesAreRefused() {
         for (String malformed : List.of(
                 HEADER.replaceFirst("4701", "4702"),
@@ -45,6 +54,7 @@ class BundleTest {
                 HEADER + "58",
                 HEADER + "52" + "00",
                 HEADER + "46" + GROUP_AND_TERM + FRAME.substring(0, FRAME.length() - 2),
+                HEADER + "4a" + "0000000c" + "0000000000000007" + "7fffffff",
                 HEADER + "43" + "ffffffff",
                 HEADER + "43" + "00000001" + "01")) {
             assertThrows(IllegalArgumentException.class, () -> Bundle.decode(bytes(malformed)), malformed);

@@ -190,7 +190,7 @@ public final class CatalogOracle implements CatalogChange.Monitor {
             if (current == null
                     && !deleted.contains(groupId)
                     && place(groupId, create.hosts(), create.groupsPerHostMax())
-                    && groupId < PlanOracle.FIRST_PLACED_GROUP) {
+                    && groupId != PlanOracle.PLACED_GROUP) {
                 count(viaNodeId, Verb.CREATE, groupId, nodeIds(create.hosts()));
             }
         } else if (command instanceof CatalogCommand.Move move) {

@@ -4,6 +4,8 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.HostRecord;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.engine.group.GroupHost;
@@ -326,6 +328,13 @@ public final class HostProcess implements HostObserver {
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }
+    }
+
+    @Override
+    public void onRemovingHost(Member leaving, MembershipChange change) {
+        cluster.plans.onRemoving(leaving);
+        cluster.catalogGroup.onChange();
+        cluster.catalogGroup.oracles.membershipAsked(machine.id, change);
     }
 
     @Override

@@ -26,8 +26,8 @@ import java.util.TreeSet;
  * machines. It asks a copy of the catalog only which commands were executed.
  */
 public final class PlanOracle {
-    /** The groups from this id on are placed by the hosts. */
-    public static final long FIRST_PLACED_GROUP = 1_000;
+    /** The group that the hosts place. */
+    public static final long PLACED_GROUP = 1_000;
 
     private static final String PLACEMENT = "Placement";
 
@@ -36,6 +36,7 @@ public final class PlanOracle {
     private final int zones;
     private final GroupCatalog copy = new GroupCatalog(groupId -> {});
     private final Set<Member> drained = new TreeSet<>();
+    private final Set<Member> replaced = new TreeSet<>();
     private final Set<Long> moving = new TreeSet<>();
 
     /** 0 unless an operator has begun a plan, and not cancelled it. */
@@ -81,6 +82,9 @@ public final class PlanOracle {
         if (command instanceof HostCommand.BeginPlan begin) {
             movesMax = begin.movesMax();
             Optional.ofNullable(begin.drain()).ifPresent(it -> drained.add(it.host()));
+            Optional.ofNullable(begin.drain())
+                    .filter(HostTable.Drain::removes)
+                    .ifPresent(it -> replaced.add(it.host()));
         } else if (command instanceof HostCommand.Undrain undrain) {
             drained.remove(undrain.host());
         } else if (command instanceof HostCommand.EndPlan end && end.version() == HostCommand.EndPlan.ANY_VERSION) {
@@ -105,6 +109,12 @@ public final class PlanOracle {
             report("FEWER_ZONES", story, ", which are in fewer zones");
         } else if (move.hosts().stream().anyMatch(it -> drained.contains(it) && !holders.contains(it))) {
             report("ONTO_DRAINED_HOST", story, ", of which one is drained");
+        }
+    }
+
+    void onRemoving(Member host) {
+        if (!replaced.contains(host)) {
+            report("NOT_ASKED", "a plan removes n" + host.nodeId() + ", which nobody has asked to replace");
         }
     }
 

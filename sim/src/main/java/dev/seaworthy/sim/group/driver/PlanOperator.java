@@ -190,7 +190,7 @@ final class PlanOperator {
         int replicas = 1 + draws.below(4);
         call(
                 "a group with " + replicas + " replicas",
-                (port, done) -> port.core().catalog().create(PlanOracle.FIRST_PLACED_GROUP, replicas, reply -> {
+                (port, done) -> port.core().catalog().create(PlanOracle.PLACED_GROUP, replicas, reply -> {
                     if (reply instanceof GroupReply.Done<List<Long>> placed) {
                         cluster.plans.checkPlaced(candidates, placed.value());
                     }
