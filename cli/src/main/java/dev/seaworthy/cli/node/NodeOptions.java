@@ -179,6 +179,14 @@ final class NodeOptions {
     private Long electionTimeoutMillis;
 
     @Option(
+            names = "--election-priority",
+            paramLabel = "N",
+            description = "From 0, for the preferred leaders, to 10. The node waits so many further election timeouts "
+                    + "before it starts an election. If it leads, it hands over to a stable voter with a lower "
+                    + "number; default: 0.")
+    private int electionPriority;
+
+    @Option(
             names = "--divergence-policy",
             paramLabel = "POLICY",
             converter = DivergencePolicyConverter.class,
@@ -300,7 +308,8 @@ final class NodeOptions {
                     api.toOptions(etcd),
                     divergencePolicy,
                     CorruptCheckFlags.checksInitially(etcd),
-                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams(), maxWatchBufferBytes));
+                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams(), maxWatchBufferBytes),
+                    electionPriority);
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

@@ -259,6 +259,7 @@ public final class KvServer implements AutoCloseable {
                 .advertised(options.peers().get(identity.member().nodeId()))
                 .addresses(member.addresses().peerAddresses())
                 .limits(tuning.limits())
+                .electionPriority(tuning.electionPriority())
                 .listener(health)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
                 .callbacks(threads.clients().next())

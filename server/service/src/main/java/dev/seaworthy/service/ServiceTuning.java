@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.condition.DivergencePolicy;
+import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.digest.DigestOptions;
 import dev.seaworthy.kv.KvLimits;
@@ -27,6 +28,7 @@ import java.util.Objects;
  * @param initialCorruptCheck whether a member that starts lets its clients wait until a majority has confirmed its
  *     state, for 5 s at most
  * @param clientLimits how many connections and streams the member admits
+ * @param electionPriority see {@link RaftServerBuilder#electionPriority}
  */
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
@@ -37,7 +39,8 @@ public record ServiceTuning(
         ApiOptions api,
         DivergencePolicy divergencePolicy,
         boolean initialCorruptCheck,
-        ClientLimits clientLimits) {
+        ClientLimits clientLimits,
+        int electionPriority) {
     /** The default number of entries between two snapshots. */
     public static final int SNAPSHOT_ENTRIES = 100_000;
 
@@ -69,7 +72,9 @@ public record ServiceTuning(
     public static final ServiceTuning DEFAULT =
             new ServiceTuning(Map.of(), Map.of(), SNAPSHOT_ENTRIES, ELECTION_TIMEOUT, true);
 
-    /** @throws IllegalArgumentException if {@code snapshotEntries} is below 1 or the election timeout below 10 ms */
+    /**
+     * @throws IllegalArgumentException if {@code snapshotEntries}, the election timeout or the priority is out of range
+     */
     public ServiceTuning {
         peerRoutes = Map.copyOf(peerRoutes);
         clientRoutes = Map.copyOf(clientRoutes);
@@ -83,6 +88,34 @@ public record ServiceTuning(
             throw new IllegalArgumentException(
                     "an election timeout has at least 10 ms, not " + electionTimeout.toMillis());
         }
+        if (electionPriority < 0 || electionPriority > CoreOptions.PRIORITY_MAX) {
+            throw new IllegalArgumentException(
+                    "an election priority is from 0 to " + CoreOptions.PRIORITY_MAX + ", not " + electionPriority);
+        }
+    }
+
+    /** Creates options with the election priority 0. */
+    public ServiceTuning(
+            Map<Long, HostPort> peerRoutes,
+            Map<Long, HostPort> clientRoutes,
+            int snapshotEntries,
+            Duration electionTimeout,
+            boolean snapshotsByCost,
+            ApiOptions api,
+            DivergencePolicy divergencePolicy,
+            boolean initialCorruptCheck,
+            ClientLimits clientLimits) {
+        this(
+                peerRoutes,
+                clientRoutes,
+                snapshotEntries,
+                electionTimeout,
+                snapshotsByCost,
+                api,
+                divergencePolicy,
+                initialCorruptCheck,
+                clientLimits,
+                0);
     }
 
     /** Creates options with {@link DivergencePolicy#HALT_ON_STATE}, no initial check and the default limits. */
@@ -135,7 +168,8 @@ public record ServiceTuning(
                 options,
                 divergencePolicy,
                 initialCorruptCheck,
-                clientLimits);
+                clientLimits,
+                electionPriority);
     }
 
     /** Returns a copy with another divergence policy. */
@@ -149,7 +183,8 @@ public record ServiceTuning(
                 api,
                 policy,
                 initialCorruptCheck,
-                clientLimits);
+                clientLimits,
+                electionPriority);
     }
 
     /** Returns a copy with other limits on connections and streams. */
@@ -163,7 +198,8 @@ public record ServiceTuning(
                 api,
                 divergencePolicy,
                 initialCorruptCheck,
-                limits);
+                limits,
+                electionPriority);
     }
 
     DigestOptions digests() {
