@@ -62,6 +62,9 @@ final class Group implements Transport {
     /** Null unless the host had this replica when it started. */
     StartupCatchUp startup;
 
+    final RequestRate commands = new RequestRate();
+    final RequestRate queries = new RequestRate();
+
     private final HostContext host;
     private final GroupApplication.Factory factory;
 
@@ -178,6 +181,11 @@ final class Group implements Transport {
     /** The last entry that a running replica has applied. */
     long appliedIndex() {
         return replica.appliedIndex();
+    }
+
+    /** The load of a running replica. */
+    GroupLoad load() {
+        return new GroupLoad(commands.perSecond(host.now), queries.perSecond(host.now), control.stateBytes());
     }
 
     /** Returns a running replica, to give it an input, and schedules its turn. */

@@ -41,6 +41,9 @@ public final class GroupRequests {
         }
         group.input().propose(command, outcome -> {
             account(group, -weight(command));
+            if (outcome instanceof ProposalOutcome.Committed) {
+                group.commands.record(host.now);
+            }
             listener.onOutcome(outcome);
         });
     }
@@ -115,6 +118,11 @@ public final class GroupRequests {
         }
     }
 
+    /** The load of this host's replica of a group; empty unless that runs. Does not wake it. */
+    public Optional<GroupLoad> load(long groupId) {
+        return Optional.ofNullable(userGroup(groupId)).filter(Group::isRunning).map(Group::load);
+    }
+
     private Group userGroup(long groupId) {
         return groupId == GroupCatalog.GROUP_ID ? null : host.groups.get(groupId);
     }
@@ -130,6 +138,9 @@ public final class GroupRequests {
     private ReadOutcome.Listener releasing(Group group, byte[] query, ReadOutcome.Listener listener) {
         return outcome -> {
             account(group, -weight(query));
+            if (outcome instanceof ReadOutcome.Answered) {
+                group.queries.record(host.now);
+            }
             listener.onOutcome(outcome);
         };
     }

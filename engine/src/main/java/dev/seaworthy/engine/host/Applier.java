@@ -102,6 +102,10 @@ final class Applier {
         return steps;
     }
 
+    long stateBytes() {
+        return schedule.bytes();
+    }
+
     long appliedTerm() {
         return appliedTerm;
     }

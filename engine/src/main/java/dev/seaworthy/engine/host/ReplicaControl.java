@@ -58,6 +58,11 @@ public final class ReplicaControl {
         return replica.parts().applier().external().hasFailedVerification();
     }
 
+    /** The size of the newest snapshot and of the entries that were applied after it. */
+    public long stateBytes() {
+        return replica.parts().applier().stateBytes();
+    }
+
     /** See {@link LeadershipEvents#accepts}. */
     public boolean acceptsSuccessor(Member member, Fitness own, long now) {
         return replica.leadership().accepts(member, own, now);

@@ -43,6 +43,11 @@ final class SnapshotSchedule {
         stateBytes = bytes;
     }
 
+    /** The newest snapshot and the entries that were applied after it. */
+    long bytes() {
+        return stateBytes + logBytes;
+    }
+
     /** @param entries how many were applied since the last snapshot */
     boolean isDue(long entries) {
         boolean isLong = entries >= entriesMin || logBytesMax > 0 && logBytes >= Math.min(LARGE_LOG_BYTES, logBytesMax);

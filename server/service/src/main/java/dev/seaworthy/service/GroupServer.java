@@ -250,7 +250,7 @@ public final class GroupServer implements AutoCloseable {
         ServiceGateway.Backend typed = new ServiceGateway.Backend(
                 (connection, headers) -> CompletableFuture.completedFuture(CallerNames.of(connection)),
                 group -> group.orElse(0) > 0 ? client.group(group.getAsLong()) : null);
-        GroupsService groups = new GroupsService(calls, settings.requestBytesMax);
+        GroupsService groups = new GroupsService(calls, settings.requestBytesMax, databases);
         ServerInterceptor counter =
                 meters.calls(List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor()));
         // The gateway parses requests itself, and has paths only for the methods that report a status.
@@ -284,7 +284,8 @@ public final class GroupServer implements AutoCloseable {
         List<MemberChannel> hosts = new ArrayList<>();
         hosts.add(new MemberChannel(
                 "host " + nodeId(),
-                listeners.startInProcess(it -> it.addService(new GroupsService(calls, settings.requestBytesMax)))));
+                listeners.startInProcess(
+                        it -> it.addService(new GroupsService(calls, settings.requestBytesMax, databases)))));
         wanted.clientAddresses.forEach((id, address) -> {
             if (id != nodeId()) {
                 hosts.add(

@@ -14,6 +14,7 @@ import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.service.ops.DiskUsage;
 import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.Directories;
@@ -42,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -76,6 +78,9 @@ public final class DurableGroups implements GroupApplication.Factory {
 
     /** Checkpoints are long, and many at once would saturate the disk. */
     private static final Duration BACKGROUND_BLOCKED = Duration.ofSeconds(30);
+
+    private static final int MEASUREMENTS_MAX = 4;
+    private static final long MEASUREMENT_MILLIS = 500;
 
     /** The folder of a backup that has no replica yet. */
     private static final String RESTORING = "restoring";
@@ -126,6 +131,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     private final LongFunction<? extends DurableStateMachine.Factory> factories;
     private final DurableMeters meters;
     private final Pools pools;
+    private final Semaphore measurements = new Semaphore(MEASUREMENTS_MAX);
     private final Map<ReplicaId, ManagedDatabase> databases = new HashMap<>();
 
     /** What runs a task, and the replica after it, while that is running. */
@@ -263,6 +269,26 @@ public final class DurableGroups implements GroupApplication.Factory {
             CompletableFuture<Void> unused = deletions.remove();
         }
         deletions.add(database.delete());
+    }
+
+    /**
+     * Measures the files of these replicas' databases on another thread, and yields their sizes by group id. It omits
+     * those that are not measured in time, so that a hung disk does not hide the status of its host.
+     */
+    public CompletableFuture<Map<Long, Long>> measure(List<ReplicaId> replicas) {
+        Map<Long, Long> sizes = new ConcurrentHashMap<>();
+        if (replicas.isEmpty() || !measurements.tryAcquire()) {
+            return CompletableFuture.completedFuture(sizes);
+        }
+        Map<Long, Path> folders = replicas.stream()
+                .collect(Collectors.toMap(
+                        ReplicaId::groupId, it -> databases.get(it).files().current()));
+        return CompletableFuture.runAsync(
+                        () -> folders.forEach((groupId, folder) -> sizes.put(groupId, DiskUsage.bytes(folder))),
+                        pools.files())
+                .whenComplete((none, failure) -> measurements.release())
+                .handle((none, failure) -> sizes)
+                .completeOnTimeout(sizes, MEASUREMENT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Loads a backup beside the databases, one at a time. Blocks, and throws as the loader does. */

@@ -51,7 +51,9 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.PlanCalls;
+import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.group.HostCalls.Call;
 import dev.seaworthy.service.group.HostCalls.Start;
 import dev.seaworthy.service.protocol.ApplicationMessages;
@@ -64,9 +66,15 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     private final HostCalls calls;
     private final int requestBytesMax;
+    private final ReplicaLoads loads;
 
-    /** Creates the service of a host, which takes commands and queries of up to so many bytes. */
-    public GroupsService(HostCalls calls, int requestBytesMax) {
+    /**
+     * Creates the service of a host, which takes commands and queries of up to so many bytes.
+     *
+     * @param databases null if the state machines are in memory
+     */
+    public GroupsService(HostCalls calls, int requestBytesMax, DurableGroups databases) {
+        loads = new ReplicaLoads(calls, databases);
         this.calls = calls;
         this.requestBytesMax = requestBytesMax;
     }
@@ -309,6 +317,13 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void hostStatus(HostStatusRequest request, StreamObserver<HostStatusResponse> client) {
+        if (request.getWithLoad()) {
+            Start<HostStatusResponse> measure = (core, done) -> loads.addTo(
+                    GroupMessages.status(calls.loop().health(), calls, request),
+                    status -> done.accept(new GroupReply.Done<>(status)));
+            calls.serve(request, client, new Call<>(CATALOG, false, measure), status -> status);
+            return;
+        }
         Call<HostHealth> call =
                 new Call<>(CATALOG, false, (core, done) -> core.replicas().hostStatus(done));
         calls.serve(request, client, call, health -> GroupMessages.status(health, calls, request));
