@@ -6,6 +6,7 @@ import dev.seaworthy.etcd.ReplicaDetails;
 import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
+import dev.seaworthy.etcd.groups.ReplicaLoad;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.PrintWriter;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,6 +32,9 @@ final class ClusterSurvey {
 
     private final Map<Long, List<ReplicaReport>> groups = new TreeMap<>();
     private final Map<Long, Placement> placements = new TreeMap<>();
+    /** By group and host, so that a host with two endpoints counts once. */
+    private final Map<Long, Map<Long, ReplicaLoad>> loads = new TreeMap<>();
+
     private final Set<Long> clusterIds = new TreeSet<>();
     private final Set<HostPort> silent = new HashSet<>();
     /** The hosts that have answered, or from which one of those hears. */
@@ -81,6 +86,9 @@ final class ClusterSurvey {
 
     void addReplica(HostStatusResponse host, ReplicaStatusResponse replica) {
         groups.computeIfAbsent(replica.getGroup(), id -> new ArrayList<>()).add(ReplicaReport.of(host, replica));
+        if (replica.hasLoad()) {
+            loads.computeIfAbsent(replica.getGroup(), id -> new TreeMap<>()).put(host.getNode(), replica.getLoad());
+        }
         if (replica.getHostsCount() > 0) {
             placements.merge(
                     replica.getGroup(),
@@ -113,20 +121,30 @@ final class ClusterSurvey {
                 placement.hosts());
     }
 
-    /** What is known to be wrong with the replicas of a listed group, by host. */
-    Map<Long, ReplicaFault> faultsOf(ListGroupsResponse.Group group) {
+    GroupAssessment assess(ListGroupsResponse.Group group) {
+        List<ReplicaReport> reports = groups.getOrDefault(group.getGroup(), List.of());
+        ReplicaDetails latest = QuorumAssessment.latest(reports);
+        // The voters that a move replaces are no longer among the listed hosts.
+        Stream<Long> voters = Stream.concat(latest.getVotersList().stream(), latest.getOutgoingList().stream())
+                .map(ReplicaDetails.Id::getNode);
         Map<Long, ReplicaFault> known = new TreeMap<>();
-        group.getHostsList().stream()
+        Stream.concat(group.getHostsList().stream(), voters)
                 .filter(it -> hasHosts && !heardHosts.contains(it))
                 .forEach(it -> known.put(it, ReplicaFault.SILENT));
         group.getLostHostsList().forEach(it -> known.put(it, ReplicaFault.LOST));
-        List<ReplicaReport> reports = groups.getOrDefault(group.getGroup(), List.of());
-        Map<Long, ReplicaFault> faults = new QuorumAssessment(
-                        OptionalLong.of(group.getGroup()), reports, known, group.getHostsList())
-                .knownFaults();
-        // These pass with every creation and election.
-        faults.values().removeIf(it -> it == ReplicaFault.NOT_RUNNING || it == ReplicaFault.CUT_OFF);
-        return faults;
+        QuorumAssessment quorum =
+                new QuorumAssessment(OptionalLong.of(group.getGroup()), reports, known, group.getHostsList());
+        return GroupAssessment.of(group, quorum, known);
+    }
+
+    /** The rates of all replicas of a group together, and the size of the largest; empty if none has reported them. */
+    Optional<ReplicaLoad> loadOf(long group) {
+        return loads.getOrDefault(group, Map.of()).values().stream()
+                .reduce((one, other) -> ReplicaLoad.newBuilder()
+                        .setCommandsPerSecond(one.getCommandsPerSecond() + other.getCommandsPerSecond())
+                        .setQueriesPerSecond(one.getQueriesPerSecond() + other.getQueriesPerSecond())
+                        .setBytes(Math.max(one.getBytes(), other.getBytes()))
+                        .build());
     }
 
     /** The hosts that run, but have not answered here. */

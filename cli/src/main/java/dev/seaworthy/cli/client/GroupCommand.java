@@ -7,21 +7,9 @@ import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
-import dev.seaworthy.etcd.groups.HostStatusResponse;
-import dev.seaworthy.etcd.groups.ListGroupsRequest;
-import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
-import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
-import dev.seaworthy.service.KvClientException;
 import io.grpc.MethodDescriptor;
-import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.OptionalLong;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,13 +23,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "group",
         description = "Create, move, delete and list the groups of a cluster of many groups.",
+        subcommands = GroupListCommand.class,
         commandListHeading = "%nCommands:%n",
         footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no host can be reached, "
                 + "or the catalog has no leader.")
 public final class GroupCommand implements Runnable {
-    private static final String ROW = "%10s  %-8s  %s%n";
-    private static final int PAGE = 10_000;
-
     @Spec
     private CommandSpec spec;
 
@@ -115,91 +101,13 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(
-            name = "list",
-            mixinStandardHelpOptions = true,
-            description = "Print all groups, their hosts, and the replicas that do not work.")
-    int list(@Mixin ClientOptions options) {
-        return options.perform(client -> {
-            List<ListGroupsResponse.Group> groups = allGroups(client);
-            ClusterSurvey survey = survey(client, options);
-            if (options.json()) {
-                ObjectNode json = Json.object();
-                ArrayNode all = json.putArray("groups");
-                for (ListGroupsResponse.Group group : groups) {
-                    ArrayNode faults = describe(all.addObject(), group.getGroup(), group.getHostsList())
-                            .put("moving", group.getMoving())
-                            .put("degraded", group.getLostHostsCount() > 0)
-                            .putArray("faults");
-                    survey.faultsOf(group)
-                            .forEach((node, fault) -> faults.addObject()
-                                    .put("node", node)
-                                    .put("fault", fault.name().toLowerCase(Locale.ROOT)));
-                }
-                Json.print(options.out(), json);
-            } else {
-                options.out().printf(Locale.ROOT, ROW, "group", "state", "hosts");
-                groups.forEach(it -> printRow(options.out(), it, survey.faultsOf(it)));
-            }
-        });
-    }
-
-    /** The catalog has only the placements, so each host is asked about its replicas. */
-    private static ClusterSurvey survey(KvClient client, ClientOptions options) {
-        ClusterSurvey survey = new ClusterSurvey(OptionalLong.empty(), List.of());
-        for (HostPort endpoint : options.endpoints()) {
-            try {
-                LongFunction<HostStatusResponse> pageAfter = after -> StatusCommand.askHost(client, endpoint, after);
-                survey.addHostWithReplicas(pageAfter.apply(0), pageAfter);
-            } catch (KvClientException e) {
-                // The other hosts say whether it is down.
-                survey.addSilent(endpoint);
-            }
-        }
-        if (!survey.unaskedHosts().isEmpty()) {
-            options.err()
-                    .println("The replicas on hosts " + joined(survey.unaskedHosts())
-                            + " were not checked: list all hosts in --endpoints.");
-        }
-        return survey;
-    }
-
-    private static void printRow(PrintWriter out, ListGroupsResponse.Group group, Map<Long, ReplicaFault> faults) {
-        String problems = faults.entrySet().stream()
-                .map(it -> "  host " + it.getKey() + " " + it.getValue().description())
-                .collect(Collectors.joining(";"));
-        out.printf(Locale.ROOT, ROW, group.getGroup(), stateOf(group, faults), joined(group.getHostsList()) + problems);
-    }
-
-    private static String stateOf(ListGroupsResponse.Group group, Map<Long, ReplicaFault> faults) {
-        if (group.getLostHostsCount() > 0) {
-            return "degraded";
-        } else if (group.getMoving()) {
-            return "moving";
-        }
-        return faults.isEmpty() ? "placed" : "impaired";
-    }
-
-    private static List<ListGroupsResponse.Group> allGroups(KvClient client) {
-        List<ListGroupsResponse.Group> groups = new ArrayList<>();
-        ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder().setLimit(PAGE);
-        while (true) {
-            ListGroupsResponse page = client.callIdempotent(GroupsGrpc.getListMethod(), request.build());
-            groups.addAll(page.getGroupsList());
-            if (page.getGroupsCount() < PAGE) {
-                return groups;
-            }
-            request.setAfter(page.getGroups(PAGE - 1).getGroup());
-        }
-    }
-
-    private static ObjectNode describe(ObjectNode json, long groupId, List<Long> hosts) {
+    static ObjectNode describe(ObjectNode json, long groupId, List<Long> hosts) {
         ArrayNode nodes = json.put("group", groupId).putArray("hosts");
         hosts.forEach(nodes::add);
         return json;
     }
 
-    private static String joined(List<Long> hosts) {
+    static String joined(List<Long> hosts) {
         return hosts.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -192,11 +193,56 @@ final class QuorumAssessment {
                 .count();
     }
 
-    /** The replicas that are known not to work, by node. */
-    Map<Long, ReplicaFault> knownFaults() {
-        Map<Long, ReplicaFault> known = new TreeMap<>(faults);
-        known.values().removeIf(it -> it == ReplicaFault.UNKNOWN);
-        return known;
+    /**
+     * The voters that are known not to work, by node, without the faults that pass with every creation and election.
+     */
+    Map<Long, ReplicaFault> lastingFaults() {
+        Map<Long, ReplicaFault> lasting = new TreeMap<>(faults);
+        lasting.replaceAll((node, fault) -> lasting(node, fault));
+        lasting.values().removeIf(Objects::isNull);
+        return lasting;
+    }
+
+    /** The same for a node that is yet to become a voter; null if it has none. */
+    ReplicaFault faultOfLearner(long node) {
+        return lasting(
+                node,
+                reports.stream()
+                        .filter(it -> it.node() == node)
+                        .findAny()
+                        .map(ReplicaReport::fault)
+                        .orElse(null));
+    }
+
+    private ReplicaFault lasting(long node, ReplicaFault fault) {
+        if (fault != null
+                && fault != ReplicaFault.UNKNOWN
+                && fault != ReplicaFault.NOT_RUNNING
+                && fault != ReplicaFault.CUT_OFF) {
+            return fault;
+        }
+        return ofLeader.getUnresponsiveList().stream().anyMatch(it -> it.getNode() == node)
+                ? ReplicaFault.UNRESPONSIVE
+                : null;
+    }
+
+    boolean isVoter(long node) {
+        return voterSets.stream().anyMatch(it -> it.contains(node));
+    }
+
+    boolean hasMajorityWithout(Set<Long> nodes) {
+        return voterSets.stream()
+                .allMatch(set -> set.stream().filter(it -> !nodes.contains(it)).count() > set.size() / 2);
+    }
+
+    /** Whether no replica knows a leader, although a working voter or all voters were asked. */
+    boolean isLeaderless() {
+        return !hasLeader && (isComplete() || workingVoters() > 0);
+    }
+
+    /** Whether a replica has another state than the others, and has not halted for it. */
+    boolean hasDifferingStates() {
+        return divergences.stream().anyMatch(it -> it.isOfState() && it.verdict() != Divergence.Verdict.HALTED);
     }
 
     /** As {@code recover} chooses: what is left of a damaged log is sound, and may still be the most recent. */

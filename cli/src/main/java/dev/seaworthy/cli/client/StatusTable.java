@@ -139,7 +139,7 @@ final class StatusTable {
         return member.path("reachable").asBoolean();
     }
 
-    private static String size(long bytes) {
+    static String size(long bytes) {
         double left = (double) bytes;
         int unit = 0;
         while (left >= UNIT && unit < UNITS.length - 1) {

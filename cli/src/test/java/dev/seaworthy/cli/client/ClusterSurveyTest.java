@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.ReplicaDetails.ServiceLog;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
@@ -166,6 +167,53 @@ class ClusterSurveyTest {
         String text = report(0, member(log(1, 2).setRecovering(true), 0), member(log(2, 2), 0));
         assertFalse(text.contains("wait until") || text.contains("only if") || text.contains("--accept-damage"), text);
         assertTrue(text.contains("stop member 2"), text);
+    }
+
+    /** Assesses a group on three hosts, whose replicas know these leaders. */
+    private GroupAssessment assessGroup(ReplicaDetails.Builder first, long... leaders) {
+        for (int node = 1; node <= leaders.length; node++) {
+            HostStatusResponse host = HostStatusResponse.newBuilder()
+                    .setNode(node)
+                    .addAllReachable(List.of(1L, 2L, 3L))
+                    .build();
+            survey.addHost(host);
+            survey.addReplica(
+                    host,
+                    ReplicaStatusResponse.newBuilder()
+                            .setGroup(7)
+                            .setState(ReplicaStatusResponse.State.ACTIVE)
+                            .setLeader(leaders[node - 1])
+                            .setReplica(node == 1 ? first : log(node, 3))
+                            .build());
+        }
+        return survey.assess(ListGroupsResponse.Group.newBuilder()
+                .setGroup(7)
+                .addAllHosts(List.of(1L, 2L, 3L))
+                .build());
+    }
+
+    @Test
+    void groupWhoseVotersRunButKnowNoLeaderIsNotPlaced() {
+        assertEquals(
+                GroupAssessment.State.NO_LEADER, assessGroup(log(1, 3), 0, 0).state());
+    }
+
+    @Test
+    void replicaThatHasYetToHearOfItsLeaderIsNoFault() {
+        assertTrue(assessGroup(log(1, 3), 1, 1, 0).isHealthy());
+    }
+
+    @Test
+    void replicaThatStaysCutOffImpairsItsGroup() {
+        assertEquals(
+                GroupAssessment.State.IMPAIRED,
+                assessGroup(log(1, 3).addUnresponsive(id(3)), 1, 1, 0).state());
+    }
+
+    @Test
+    void hostsOfAnEarlierReleaseReportNoLoad() {
+        assertTrue(assessGroup(log(1, 3), 1, 1, 1).isHealthy());
+        assertTrue(survey.loadOf(7).isEmpty());
     }
 
     @Test
