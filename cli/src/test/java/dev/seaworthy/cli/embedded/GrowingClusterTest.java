@@ -40,7 +40,7 @@ class GrowingClusterTest {
     @TempDir
     Path home;
 
-    private final List<String> addresses = Nodes.freeAddresses(10);
+    private List<String> addresses;
     private final Map<Integer, Process> processes = new TreeMap<>();
     private final AtomicLongArray acknowledged = new AtomicLongArray(GROUPS + 1);
     private final AtomicBoolean isLoaded = new AtomicBoolean(true);
@@ -70,6 +70,7 @@ class GrowingClusterTest {
 
     @Test
     void fourCommandsAddRebalanceAndReplace() throws Exception {
+        addresses = Nodes.freeAddresses(10);
         for (int id = 1; id <= 3; id++) {
             start(id, 1, 2, 3);
         }
