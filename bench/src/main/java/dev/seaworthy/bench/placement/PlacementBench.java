@@ -59,7 +59,8 @@ public final class PlacementBench implements Callable<Integer> {
                 .count();
         System.out.printf(
                 Locale.ROOT,
-                "  %2d hosts are new: %s ms, %s times a tenth; moves %.3f times their share, and leaves %s replicas on a host%n",
+                "  %2d hosts are new: %s ms, %s times a tenth; moves %.3f times their share,"
+                        + " and leaves %s replicas on a host%n",
                 added,
                 Spread.of(large, Run::millis),
                 Spread.ofRatios(large, small, Run::millis),

@@ -65,7 +65,7 @@ class HostPlansTest {
     }
 
     private void newHostSharesTheReplicasOfItsZone() {
-        long follower = cluster.client.group(0).status().join().leaderId() % 3 + 1;
+        long follower = catalogLeader() % 3 + 1;
         CompletableFuture<GroupServer> joining = cluster.start(cluster.builder(4)
                 .hosts(follower + "=" + cluster.peerAddress(follower) + ",4=" + cluster.peerAddress(4))
                 .join());
@@ -88,7 +88,8 @@ class HostPlansTest {
     private void leadershipsAreDrained() {
         cluster.client.group(1).transferLeadership(2).join();
         run("host drain 2 --leaders").expect(0);
-        LongStream.rangeClosed(0, GROUPS)
+        assertNotEquals(2, catalogLeader());
+        LongStream.rangeClosed(1, GROUPS)
                 .forEach(id -> assertNotEquals(
                         2, cluster.client.group(id).status().join().leaderId()));
         run("host resume 2").expect(0);
@@ -129,6 +130,10 @@ class HostPlansTest {
         await(() -> cluster.client.plans().progress().join().isEmpty());
         cluster.stop(4);
         assertEquals(List.of(9, 9, 9), replicas());
+    }
+
+    private long catalogLeader() {
+        return run("status --group 0 --json").json().at("/members/0/leader").asLong();
     }
 
     private JsonNode hosts() {
