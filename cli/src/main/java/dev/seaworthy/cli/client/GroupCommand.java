@@ -147,7 +147,7 @@ public final class GroupCommand implements Runnable {
     /** The catalog has only the placements, so each host is asked about its replicas. */
     private static ClusterSurvey survey(KvClient client, ClientOptions options) {
         ClusterSurvey survey = new ClusterSurvey(OptionalLong.empty(), List.of());
-        for (HostPort endpoint : options.endpoints()) {
+        for (HostPort endpoint : options.allHosts(client)) {
             try {
                 LongFunction<HostStatusResponse> pageAfter = after -> StatusCommand.askHost(client, endpoint, after);
                 survey.addHostWithReplicas(pageAfter.apply(0), pageAfter);
@@ -159,7 +159,7 @@ public final class GroupCommand implements Runnable {
         if (!survey.unaskedHosts().isEmpty()) {
             options.err()
                     .println("The replicas on hosts " + joined(survey.unaskedHosts())
-                            + " were not checked: list all hosts in --endpoints.");
+                            + " were not checked: add their addresses to --endpoints.");
         }
         return survey;
     }

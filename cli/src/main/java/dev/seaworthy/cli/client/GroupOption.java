@@ -12,8 +12,7 @@ final class GroupOption {
     @Option(
             names = "--group",
             paramLabel = "ID",
-            description = "The group, in a cluster of many groups; 0 is the catalog, whose members are the hosts. "
-                    + "List all hosts in --endpoints.")
+            description = "The group, in a cluster of many groups; 0 is the catalog, whose members are the hosts.")
     private Long id;
 
     boolean isGiven() {

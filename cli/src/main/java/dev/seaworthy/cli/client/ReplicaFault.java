@@ -51,7 +51,9 @@ enum ReplicaFault {
         String orReplace = hasQuorum ? "; if it is lost, " + replacement(group, node) : "";
         return switch (this) {
             case UNKNOWN ->
-                group.isEmpty() ? "use --cluster, or list all members in --endpoints" : "list all hosts in --endpoints";
+                group.isEmpty()
+                        ? "use --cluster, or list all members in --endpoints"
+                        : "add the missing hosts to --endpoints";
             case SILENT -> "start it, or check the network" + orReplace;
             case LOST, DIVERGED -> hasQuorum ? replacement(group, node) : "replace it when there is a quorum";
             case SPLIT_BRAIN ->

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,14 +65,19 @@ public final class SnapshotCommand implements Runnable {
     @Command(
             name = "take",
             mixinStandardHelpOptions = true,
-            description = "Let every member at --endpoints, one after another, take a snapshot on its own disk and "
-                    + "compact its log. After a restart, it applies no write again that was acknowledged so far.")
+            description =
+                    "Let every member at --endpoints, or every replica of --group, one after another, take a snapshot on its own disk and "
+                            + "compact its log. After a restart, it applies no write again that was acknowledged so far.")
     int take(@Mixin GroupOption group, @Mixin ClientOptions options) {
         PrintWriter out = spec.commandLine().getOut();
         ObjectNode all = Json.object();
         ArrayNode snapshots = all.putArray("snapshots");
         int worst = ExitCode.CLEAN;
-        for (HostPort endpoint : options.endpoints()) {
+        List<HostPort> endpoints = new ArrayList<>(options.endpoints());
+        if (group.isGiven()) {
+            worst = options.perform(client -> endpoints.addAll(client.unlistedHosts()));
+        }
+        for (HostPort endpoint : endpoints) {
             int code = options.runAt(List.of(endpoint), client -> {
                 Taken taken = takeAt(client, endpoint, group);
                 boolean hasReplica = !group.isGiven() || taken.index() > 0;

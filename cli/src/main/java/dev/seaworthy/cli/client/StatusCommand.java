@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Ask every endpoint for its status, and print a table.",
+            "Ask every endpoint for its status, and print a table. Of a cluster of hosts, ask all.",
             "Below it, say what is degraded, how many more failures are tolerated, and what repairs it.",
             "For a typed service, say whether its log has outcomes or commands.",
             "The lag is the number of entries that any member knows to be committed and this one "
@@ -59,7 +59,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (!cluster) {
             return fetchStatuses(options.endpoints(), List.of());
         }
-        group.reject("hosts do not know each other's client addresses, so omit --cluster and list all in --endpoints");
+        group.reject("all hosts are asked in any case, so omit --cluster");
         List<HostPort> everywhere = new ArrayList<>();
         List<Long> silent = new ArrayList<>();
         int code = options.perform(client -> {
@@ -86,7 +86,8 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterSurvey survey =
                 new ClusterSurvey(group.isGiven() ? OptionalLong.of(group.id()) : OptionalLong.empty(), silent);
         int asked = options.runAt(endpoints, client -> {
-            endpoints.forEach(endpoint -> describe(client, endpoint, members.addObject(), survey));
+            (cluster ? endpoints : options.allHosts(client))
+                    .forEach(endpoint -> describe(client, endpoint, members.addObject(), survey));
             return ExitCode.CLEAN;
         });
         if (asked != ExitCode.CLEAN) {

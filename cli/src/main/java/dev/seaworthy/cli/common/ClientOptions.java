@@ -3,19 +3,21 @@ package dev.seaworthy.cli.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.client.Credentials;
+import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.net.GrpcEndpoints;
+import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -79,6 +81,12 @@ public final class ClientOptions {
 
     public List<HostPort> endpoints() {
         return endpoints;
+    }
+
+    /** The endpoints, and then the hosts of their cluster that they do not reach. */
+    public List<HostPort> allHosts(KvClient client) {
+        return Stream.concat(endpoints.stream(), client.unlistedHosts().stream())
+                .toList();
     }
 
     /** How members are found where the cluster is one that speaks as this command does. */
@@ -158,18 +166,26 @@ public final class ClientOptions {
 
     /** Creates a channel to each endpoint, for a client of a state machine. */
     public List<MemberChannel> connect() {
+        Function<HostPort, ManagedChannel> connector = connector();
+        return endpoints.stream()
+                .map(it -> new MemberChannel(it.toString(), connector.apply(it)))
+                .toList();
+    }
+
+    /** The same for a client of groups, which learns the other hosts. */
+    public HostChannels connectToHosts() {
+        Function<HostPort, ManagedChannel> connector = connector();
+        return new HostChannels(connect(), it -> connector.apply(HostPort.parse(it)), timeout);
+    }
+
+    private Function<HostPort, ManagedChannel> connector() {
         LIBRARY.setLevel(Level.SEVERE);
-        Optional<LoginInterceptor> login = Optional.ofNullable(user).map(LoginInterceptor::new);
-        List<MemberChannel> channels = new ArrayList<>();
         try {
-            for (HostPort endpoint : endpoints) {
-                channels.add(
-                        new MemberChannel(endpoint.toString(), GrpcEndpoints.connect(endpoint, tls.files(), login)));
-            }
+            return GrpcEndpoints.connector(
+                    tls.files(), Optional.ofNullable(user).map(LoginInterceptor::new), null);
         } catch (IOException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-        return channels;
     }
 
     /** The remedy for a failure with this message, as the end of its line; empty if there is none. */

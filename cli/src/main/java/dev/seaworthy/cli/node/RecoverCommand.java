@@ -119,7 +119,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private int onHosts(boolean ofCatalog, KvClient client, Terminal terminal) throws IOException {
-        terminal.call(
+        terminal.callListed(
                 client,
                 ofCatalog
                         ? new CatalogRecover(terminal, new HostFiles.InDirectory(member.directory), lost)::run

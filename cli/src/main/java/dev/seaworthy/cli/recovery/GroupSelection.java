@@ -7,10 +7,7 @@ import picocli.CommandLine.Option;
 
 /** The options that select one group of a cluster of hosts, or all. */
 public final class GroupSelection {
-    @Option(
-            names = "--group",
-            paramLabel = "ID",
-            description = "The group, in a cluster of hosts; 0 is the catalog. List all hosts in --endpoints.")
+    @Option(names = "--group", paramLabel = "ID", description = "The group, in a cluster of hosts; 0 is the catalog.")
     private Long id;
 
     @Option(names = "--all-groups", description = "All groups of a cluster of hosts.")

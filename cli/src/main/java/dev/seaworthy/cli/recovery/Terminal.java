@@ -7,6 +7,7 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.repair.GrpcHostConnection;
@@ -29,10 +30,20 @@ public final class Terminal implements Operator {
         this.consent = consent;
     }
 
-    /** Runs a procedure on the hosts at {@code --endpoints}. */
+    /** Runs a procedure on the hosts at {@code --endpoints}, and on the other running hosts of their cluster. */
     public void call(KvClient client, GrpcHostConnection.Procedure procedure) throws IOException {
+        callAt(GrpcHostConnection.withRunningHosts(client, options.endpoints()), client, procedure);
+    }
+
+    /** Runs it only on the hosts at {@code --endpoints}, because the operator decides which ones have survived. */
+    public void callListed(KvClient client, GrpcHostConnection.Procedure procedure) throws IOException {
+        callAt(options.endpoints(), client, procedure);
+    }
+
+    private void callAt(List<HostPort> hosts, KvClient client, GrpcHostConnection.Procedure procedure)
+            throws IOException {
         try (progress) {
-            GrpcHostConnection.run(client, options.endpoints(), options.timeout(), procedure);
+            GrpcHostConnection.run(client, hosts, options.timeout(), procedure);
         }
     }
 

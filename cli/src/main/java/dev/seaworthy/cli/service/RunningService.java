@@ -20,7 +20,7 @@ final class RunningService implements ServiceReading {
 
     RunningService(ClientOptions options, OptionalLong group) {
         if (group.isPresent()) {
-            GroupClient hosts = InProcessClient.ofHosts(options.connect(), options.timeout());
+            GroupClient hosts = InProcessClient.ofHosts(options.connectToHosts(), options.timeout());
             handle = hosts.group(group.getAsLong());
             close = () -> InProcessClient.shutdown(hosts);
         } else {

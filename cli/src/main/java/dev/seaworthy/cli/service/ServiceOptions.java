@@ -14,10 +14,7 @@ import picocli.CommandLine.Option;
 
 /** The service that a command addresses, and the command's output. */
 final class ServiceOptions {
-    @Option(
-            names = "--group",
-            paramLabel = "ID",
-            description = "The group, in a cluster of hosts. List all hosts in --endpoints.")
+    @Option(names = "--group", paramLabel = "ID", description = "The group, in a cluster of hosts.")
     private Long group;
 
     @Mixin

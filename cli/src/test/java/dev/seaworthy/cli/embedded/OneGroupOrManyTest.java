@@ -124,9 +124,6 @@ class OneGroupOrManyTest {
             assertEquals(cluster.execute(7, "add"), values.take());
             cluster.client.deleteGroup(7).join();
             assertEquals(StateMachineException.Kind.REFUSED, failureOf(second).kind());
-            assertTrue(assertThrows(IllegalStateException.class, cluster.server(1)::client)
-                    .getMessage()
-                    .contains("clientAddresses"));
         }
     }
 

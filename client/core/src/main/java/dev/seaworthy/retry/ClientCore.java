@@ -1,6 +1,7 @@
 package dev.seaworthy.retry;
 
 import dev.seaworthy.retry.ClientEffect.Send;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -160,6 +161,17 @@ public final class ClientCore {
             scheduler.giveUp(cancelled, RequestOutcome.Unavailable::new, "cancelled");
             commands.admit();
         }
+    }
+
+    /**
+     * Learns which members there are now, as a {@link HostAddressBook} says. Attempts that are under way go on.
+     *
+     * @param positions no fewer than before
+     * @param unused the positions that are not to be asked; not all
+     */
+    public void onMembers(long nowNanos, int positions, BitSet unused) {
+        scheduler.advanceTo(nowNanos);
+        scheduler.setMembers(positions, unused);
     }
 
     /** Learns the position of the leader. */

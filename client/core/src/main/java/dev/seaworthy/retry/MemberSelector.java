@@ -13,18 +13,37 @@ final class MemberSelector {
 
     private static final BitSet NONE = new BitSet();
 
-    private final long avoidNanos;
-    private final long[] avoidedUntilNanos;
+    private final long attemptNanos;
+    private long[] avoidedUntilNanos;
+    /** The positions without a member to ask. */
+    private BitSet unused = NONE;
     /** The leader, or a member that forwards to it; negative if none is known. */
     private int leader = -1;
 
     MemberSelector(int members, long attemptNanos) {
-        avoidNanos = attemptNanos * members * ROUNDS;
+        this.attemptNanos = attemptNanos;
         avoidedUntilNanos = new long[members];
     }
 
     int members() {
-        return avoidedUntilNanos.length;
+        return avoidedUntilNanos.length - unused.cardinality();
+    }
+
+    void setMembers(int positions, BitSet notInUse) {
+        avoidedUntilNanos = Arrays.copyOf(avoidedUntilNanos, positions);
+        unused = (BitSet) notInUse.clone();
+    }
+
+    boolean areAllAmong(BitSet members) {
+        return firstOutside(members) >= avoidedUntilNanos.length;
+    }
+
+    private int firstOutside(BitSet excluded) {
+        int member = excluded.nextClearBit(0);
+        while (unused.get(member)) {
+            member = excluded.nextClearBit(member + 1);
+        }
+        return member;
     }
 
     int leaderOrNearest(long nowNanos) {
@@ -33,16 +52,16 @@ final class MemberSelector {
 
     /** @param excluded must leave a member */
     int leaderOrNearest(long nowNanos, BitSet excluded) {
-        return leader >= 0 && avoidedUntilNanos[leader] <= nowNanos && !excluded.get(leader)
+        return leader >= 0 && avoidedUntilNanos[leader] <= nowNanos && !excluded.get(leader) && !unused.get(leader)
                 ? leader
                 : nearest(nowNanos, excluded);
     }
 
     /** The first member that is not avoided; if all are, the one whose failure is the oldest. */
     int nearest(long nowNanos, BitSet excluded) {
-        int best = excluded.nextClearBit(0);
-        for (int member = best; member < members() && avoidedUntilNanos[best] > nowNanos; member++) {
-            if (!excluded.get(member) && avoidedUntilNanos[member] < avoidedUntilNanos[best]) {
+        int best = firstOutside(excluded);
+        for (int member = best; member < avoidedUntilNanos.length && avoidedUntilNanos[best] > nowNanos; member++) {
+            if (!excluded.get(member) && !unused.get(member) && avoidedUntilNanos[member] < avoidedUntilNanos[best]) {
                 best = member;
             }
         }
@@ -70,6 +89,6 @@ final class MemberSelector {
     void onFailed(long nowNanos, int member) {
         // Failures keep their order, however coarse the clock is.
         long latest = Arrays.stream(avoidedUntilNanos).max().orElseThrow();
-        avoidedUntilNanos[member] = Math.max(latest + 1, nowNanos + avoidNanos);
+        avoidedUntilNanos[member] = Math.max(latest + 1, nowNanos + attemptNanos * members() * ROUNDS);
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.retry;
 
 import dev.seaworthy.retry.ClientEffect.Send;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -71,8 +72,16 @@ final class RetryScheduler {
         return request;
     }
 
+    void setMembers(int positions, BitSet unused) {
+        List<PendingRequest> withoutMember = pending.values().stream()
+                .filter(it -> it.awaited == null && choice.areAllAmong(it.querying))
+                .toList();
+        choice.setMembers(positions, unused);
+        withoutMember.forEach(it -> wakeAt(it, nowNanos));
+    }
+
     void send(PendingRequest request) {
-        if (request.querying.cardinality() == choice.members()) {
+        if (choice.areAllAmong(request.querying)) {
             // Until one of them fails.
             request.awaited = null;
             wakeAt(request, Long.MAX_VALUE);
@@ -117,7 +126,7 @@ final class RetryScheduler {
         if (request == null || request.notExecuted.get(attempt.attempt())) {
             return;
         }
-        if (request.querying.cardinality() == choice.members() && request.awaited == null) {
+        if (choice.areAllAmong(request.querying) && request.awaited == null) {
             request.awaited = attempt;
         }
         request.querying.clear(attempt.member());

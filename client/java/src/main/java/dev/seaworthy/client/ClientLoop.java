@@ -9,12 +9,15 @@ import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -39,11 +42,15 @@ public final class ClientLoop {
     /** Long enough for an election, during which members let requests wait. */
     static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** A command's first attempts open a session at any host, follow a redirect, and execute it. */
+    private static final int USUAL_ATTEMPTS_MAX = 3;
+
     private final long originNanos = System.nanoTime();
-    private final List<MemberChannel> members;
+    /** Null if the members are fixed. */
+    private final HostChannels hosts;
+
     private final MemberProtocol protocol;
     private final ScheduledExecutorService thread;
-    private final boolean ownsThread;
     /** Null until {@link #close} is called. Guarded by this object's lock. */
     private CompletableFuture<Void> closed;
 
@@ -56,6 +63,7 @@ public final class ClientLoop {
     /** The attempts at calls of the store whose replies the core still wants. */
     private final IdentityHashMap<Send, StoreAttempt> attempts = new IdentityHashMap<>(1);
 
+    private HostChannels.View members;
     private ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
 
@@ -93,17 +101,29 @@ public final class ClientLoop {
 
     /** Creates a loop for these members, the nearest one first. The caller closes their channels. */
     public ClientLoop(List<MemberChannel> members) {
-        this(members, new StateMachineProtocol(), ATTEMPT_NANOS, null);
+        this(
+                null,
+                new HostChannels.View(List.copyOf(members), new BitSet()),
+                new StateMachineProtocol(),
+                ATTEMPT_NANOS);
     }
 
-    /** @param shared a {@linkplain #newThread thread} that the caller ends; null for one of this loop's own */
-    ClientLoop(
-            List<MemberChannel> members, MemberProtocol protocol, long attemptNanos, ScheduledExecutorService shared) {
-        this.members = List.copyOf(members);
+    /** Creates a loop for unary calls to hosts. The caller closes their channels. */
+    public ClientLoop(HostChannels hosts) {
+        this(hosts, new StateMachineProtocol(), ATTEMPT_NANOS);
+    }
+
+    ClientLoop(HostChannels hosts, MemberProtocol protocol, long attemptNanos) {
+        this(hosts, hosts.view(), protocol, attemptNanos);
+    }
+
+    private ClientLoop(HostChannels hosts, HostChannels.View members, MemberProtocol protocol, long attemptNanos) {
+        this.hosts = hosts;
+        this.members = members;
         this.protocol = protocol;
-        ownsThread = shared == null;
-        thread = ownsThread ? newThread() : shared;
-        core = new ClientCore(members.size(), attemptNanos);
+        thread = hosts == null ? newThread() : hosts.thread();
+        core = new ClientCore(members.channels().size(), attemptNanos);
+        core.onMembers(0, members.channels().size(), members.unused());
     }
 
     static ScheduledExecutorService newThread() {
@@ -151,10 +171,23 @@ public final class ClientLoop {
             return false;
         }
         thread.execute(() -> {
+            followHosts();
             event.run();
             carryOut();
         });
         return true;
+    }
+
+    private void followHosts() {
+        if (hosts != null && hosts.view() != members) {
+            members = hosts.view();
+            core.onMembers(now(), members.channels().size(), members.unused());
+        }
+    }
+
+    /** The address at this position. Only for {@link RequestListener#onAttempt}. */
+    public String addressOf(int member) {
+        return members.channels().get(member).address();
     }
 
     /** Called on the loop's thread. */
@@ -185,7 +218,10 @@ public final class ClientLoop {
     }
 
     private void send(Send send) {
-        MemberChannel member = members.get(send.member());
+        MemberChannel member = members.channels().get(send.member());
+        if (hosts != null) {
+            hosts.onAttempt(send.attempt() > USUAL_ATTEMPTS_MAX);
+        }
         if (send.call() instanceof StoreCall) {
             StoreAttempt attempt = new StoreAttempt(send, member, this);
             attempts.put(send, attempt);
@@ -204,6 +240,7 @@ public final class ClientLoop {
 
     private void onAlarm() {
         alarmNanos = Long.MAX_VALUE;
+        followHosts();
         core.onTime(now());
         carryOut();
     }
@@ -214,12 +251,17 @@ public final class ClientLoop {
     }
 
     /** Called on the loop's thread. */
-    void onFailure(Send attempt, StatusRuntimeException failure, MemberReply reply) {
+    void onFailure(Send attempt, MemberChannel member, StatusRuntimeException failure, MemberReply reply) {
         if (isOpen(attempt)) {
-            listenerOf(attempt).ifPresent(listener -> listener.onAttemptFailed(attempt.member(), failure));
-            GroupTrailers.identify(members.get(attempt.member()), failure);
-            onNamed(GroupTrailers.nodeId(failure, GroupTrailers.LEADER), reply);
-            onReply(attempt, reply);
+            GroupTrailers.identify(member, failure);
+            String remedy = onNamed(GroupTrailers.nodeId(failure, GroupTrailers.LEADER), reply);
+            Status status = failure.getStatus();
+            StatusRuntimeException explained = remedy.isEmpty()
+                    ? failure
+                    : status.withDescription(status.getDescription() + remedy)
+                            .asRuntimeException(failure.getTrailers());
+            listenerOf(attempt).ifPresent(listener -> listener.onAttemptFailed(attempt.member(), explained));
+            onReply(attempt, withRemedy(reply, remedy));
         }
     }
 
@@ -232,22 +274,38 @@ public final class ClientLoop {
     }
 
     private void onResponse(Send attempt, MemberProtocol.Response response) {
-        onNamed(response.leaderId(), response.reply());
-        core.onReply(now(), attempt, response.reply());
+        String remedy = onNamed(response.leaderId(), response.reply());
+        core.onReply(now(), attempt, withRemedy(response.reply(), remedy));
     }
 
-    /** Goes by node ids, because this client may know the members by other addresses than they know each other. */
-    private void onNamed(long nodeId, MemberReply reply) {
+    private static MemberReply withRemedy(MemberReply reply, String remedy) {
+        return reply instanceof MemberReply.Failed failed
+                ? new MemberReply.Failed(failed.notExecuted(), failed.reason() + remedy)
+                : reply;
+    }
+
+    /**
+     * Goes by node ids, because this client may know the members by other addresses than they know each other.
+     *
+     * @return the remedy if the named host has no address; otherwise empty
+     */
+    private String onNamed(long nodeId, MemberReply reply) {
         if (nodeId == 0) {
-            return;
+            return "";
         }
-        for (int member = 0; member < members.size(); member++) {
-            if (members.get(member).nodeId() == nodeId) {
-                core.onNamed(member, reply);
-                return;
+        List<MemberChannel> channels = members.channels();
+        int named = hosts == null ? -1 : hosts.positionOf(nodeId);
+        for (int member = 0; named < 0 && member < channels.size(); member++) {
+            if (channels.get(member) != null && channels.get(member).nodeId() == nodeId) {
+                named = member;
             }
         }
-        members.forEach(protocol::identify);
+        if (named >= 0) {
+            core.onNamed(named, reply);
+            return "";
+        }
+        channels.stream().filter(Objects::nonNull).forEach(protocol::identify);
+        return hosts == null ? "" : hosts.onUnknown(nodeId);
     }
 
     /** Ends all requests, then the session, and the thread unless it is shared. */
@@ -267,6 +325,7 @@ public final class ClientLoop {
     }
 
     private CompletableFuture<Void> end(String reason) {
+        followHosts();
         Optional<SessionId> session = core.close(reason);
         carryOut();
         if (alarm != null) {
@@ -274,11 +333,11 @@ public final class ClientLoop {
         }
         return session.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : protocol.closeSession(members.get(core.preferredMember(now())), session.get());
+                : protocol.closeSession(members.channels().get(core.preferredMember(now())), session.get());
     }
 
     private void releaseThread() {
-        if (ownsThread) {
+        if (hosts == null) {
             thread.shutdownNow();
         }
     }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /**
  * How a client reaches a cluster. Begin with {@link #of}. Immutable: the {@code with...} methods return copies.
  *
- * @param members the addresses on which members listen for clients, as {@code host:port}, the nearest one first. No
- *     other address is ever called
+ * @param members the addresses on which members listen for clients, as {@code host:port}, the nearest one first. A
+ *     client of members calls no other address. A client of hosts learns the other hosts from these
  * @param timeout how long a request may take in total, unless it has a timeout of its own
  * @param security certificates, or none
  * @param user the user as whom to log in, if the cluster has enabled authentication
@@ -34,14 +34,18 @@ public record ConnectOptions(
             throw new IllegalArgumentException("a client needs the address of at least one member");
         }
         for (String member : members) {
-            Matcher address = ADDRESS.matcher(member);
-            if (!address.matches() || Integer.parseInt(address.group(1)) > PORT_MAX) {
+            if (!isAddress(member)) {
                 throw new IllegalArgumentException("each member's address is one HOST:PORT, not \"" + member + "\"");
             }
         }
         requirePositive(timeout);
         Objects.requireNonNull(security, "security");
         Objects.requireNonNull(user, "user");
+    }
+
+    static boolean isAddress(String text) {
+        Matcher address = ADDRESS.matcher(text);
+        return address.matches() && Integer.parseInt(address.group(1)) <= PORT_MAX;
     }
 
     static void requirePositive(Duration timeout) {

@@ -14,14 +14,16 @@ import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The client of a cluster of {@code GroupServer}s: reaches each {@linkplain #group group}, and manages the groups and
  * the hosts. All groups share one connection per host and one thread.
  *
- * <p>Hosts do not forward requests, so the {@link ConnectOptions} must list <b>all</b> hosts. The client learns each
- * group's leader from their answers.
+ * <p>The {@link ConnectOptions} need the address of any one host. The client learns the other hosts from it, and
+ * follows them as they join, leave and move. It prefers the given addresses for the hosts that they reach. Hosts that
+ * have not registered their addresses, such as those of release 0.5.0, must all be given.
  *
  * <p>Every future is completed, with its value or with a {@link StateMachineException}; cancelling it does not withdraw
  * the request. A change of groups or hosts that may have been executed is not sent again. Callbacks run on a pool of
@@ -61,18 +63,22 @@ public final class GroupClient implements AutoCloseable {
         this(connect(options), options.timeout(), /* ownedByServer= */ false);
     }
 
-    GroupClient(List<MemberChannel> hosts, Duration timeout, boolean ownedByServer) {
+    GroupClient(HostChannels hosts, Duration timeout, boolean ownedByServer) {
         this.ownedByServer = ownedByServer;
         this.timeout = timeout;
         loops = new GroupLoops(hosts);
         catalog = loops.of(GroupLoops.CATALOG);
     }
 
-    private static List<MemberChannel> connect(ConnectOptions options) {
+    private static HostChannels connect(ConnectOptions options) {
         if (options.user().isPresent()) {
             throw new IllegalArgumentException("a GroupServer has no users: omit withUser, and use withTls");
         }
-        return MemberChannel.connectAll(options);
+        return new HostChannels(
+                MemberChannel.connectAll(options),
+                address -> MemberChannel.connect(address, options.security(), Optional.empty())
+                        .channel(),
+                options.timeout());
     }
 
     /**

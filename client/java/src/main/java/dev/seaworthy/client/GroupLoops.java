@@ -2,10 +2,8 @@ package dev.seaworthy.client;
 
 import dev.seaworthy.client.concurrent.ElasticPool;
 import dev.seaworthy.retry.GroupTable;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -23,8 +21,7 @@ final class GroupLoops {
      */
     private static final long CATALOG_ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final List<MemberChannel> hosts;
-    private final ScheduledExecutorService thread = ClientLoop.newThread();
+    private final HostChannels hosts;
     private final ElasticPool callbacks = ElasticPool.forCallbacks();
 
     // Guarded by this object's lock.
@@ -35,15 +32,15 @@ final class GroupLoops {
 
     private CompletableFuture<Void> closed;
 
-    /** Uses these channels, the nearest one first, and closes them at the end. */
-    GroupLoops(List<MemberChannel> hosts) {
+    /** Uses these channels, and closes them at the end. */
+    GroupLoops(HostChannels hosts) {
         this.hosts = hosts;
         loops = new GroupTable<>(ClientRequests.PENDING_BYTES_MAX, IDLE_GROUPS_MAX, this::newLoop);
     }
 
     private ClientLoop newLoop(long groupId) {
         long attemptNanos = groupId == CATALOG ? CATALOG_ATTEMPT_NANOS : ClientLoop.ATTEMPT_NANOS;
-        return new ClientLoop(hosts, new GroupProtocol(groupId), attemptNanos, thread);
+        return new ClientLoop(hosts, new GroupProtocol(groupId), attemptNanos);
     }
 
     /** The requests to a group. The result holds no resources. */
@@ -76,8 +73,7 @@ final class GroupLoops {
     /** Ends all requests and sessions, then the connections and the threads. */
     void close() {
         closeLoops().join();
-        thread.shutdownNow();
-        hosts.forEach(MemberChannel::close);
+        hosts.close();
         callbacks.shutdown();
     }
 

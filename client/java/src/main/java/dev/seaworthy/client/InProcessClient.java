@@ -30,8 +30,8 @@ public final class InProcessClient {
     }
 
     /** The client with which a host calls itself, through the first channel, and the other hosts. */
-    public static GroupClient ofHosts(List<MemberChannel> hosts, Duration timeout) {
-        return new GroupClient(List.copyOf(hosts), timeout, /* ownedByServer= */ true);
+    public static GroupClient ofHosts(HostChannels hosts, Duration timeout) {
+        return new GroupClient(hosts, timeout, /* ownedByServer= */ true);
     }
 
     /** Closes a result of {@link #ofHosts}. */

@@ -68,8 +68,7 @@ public final class MemberChannel {
         return List.copyOf(members);
     }
 
-    private static MemberChannel connect(
-            String address, ChannelCredentials security, Optional<LoginInterceptor> login) {
+    static MemberChannel connect(String address, ChannelCredentials security, Optional<LoginInterceptor> login) {
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
         GrpcProviders.registerMissing();
@@ -148,6 +147,10 @@ public final class MemberChannel {
     /** Makes a call whose outcome does not matter, with a short timeout. The future never fails. */
     <Q, R> CompletableFuture<Void> sendBriefly(MethodDescriptor<Q, R> method, Q request) {
         return unary(method, request, withDeadline(CLOSE_SECONDS)).handle((response, failure) -> null);
+    }
+
+    <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, long timeoutNanos) {
+        return unary(method, request, CallOptions.DEFAULT.withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS));
     }
 
     void close() {

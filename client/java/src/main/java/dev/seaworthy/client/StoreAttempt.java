@@ -122,6 +122,7 @@ public final class StoreAttempt {
         boolean notExecuted = executionTracker.isNotExecuted(failure);
         loop.onFailure(
                 send,
+                member,
                 failure,
                 loop.protocol().replyToFailed(send.call(), member.address(), failure.getStatus(), notExecuted));
     }

@@ -12,8 +12,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,10 @@ import java.util.concurrent.ExecutionException;
  * outcome.
  */
 final class BlockingRequest implements RequestListener {
-    private final List<HostPort> endpoints;
+    private final ClientLoop loop;
+    /** The members that were asked, by position. */
+    private final Map<Integer, HostPort> endpoints = new HashMap<>();
+
     /** The first notification. The loop's thread writes the fields below only before it. */
     private final CompletableFuture<ClientEffect.Notification> first = new CompletableFuture<>();
 
@@ -37,8 +40,8 @@ final class BlockingRequest implements RequestListener {
     private final ClientLoop.Request request;
 
     /** Submits the request. */
-    BlockingRequest(ClientLoop loop, List<HostPort> endpoints, ClientLoop.Submission submission, Duration timeout) {
-        this.endpoints = endpoints;
+    BlockingRequest(ClientLoop loop, ClientLoop.Submission submission, Duration timeout) {
+        this.loop = loop;
         request = loop.submit(submission, timeout, this);
     }
 
@@ -53,6 +56,7 @@ final class BlockingRequest implements RequestListener {
 
     @Override
     public void onAttempt(int member) {
+        endpoints.put(member, HostPort.parse(loop.addressOf(member)));
         onAttemptFailed(member, Status.DEADLINE_EXCEEDED.asRuntimeException());
     }
 

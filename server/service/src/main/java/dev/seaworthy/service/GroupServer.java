@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
@@ -96,9 +97,6 @@ public final class GroupServer implements AutoCloseable {
     private final HostCalls calls;
     private final GroupClient client;
 
-    /** The other hosts without a client address. */
-    private final List<Long> unlistedHosts;
-
     private final OpsPages<HostHealth> pages;
     private final HostPort clientAddress;
 
@@ -132,9 +130,6 @@ public final class GroupServer implements AutoCloseable {
                 leadership::of,
                 System::currentTimeMillis,
                 evaluation.ofHost(task -> hostThread.execute(task), budgetBytes));
-        unlistedHosts = settings.peers.keySet().stream()
-                .filter(id -> id != settings.nodeId && !wanted.clientAddresses.containsKey(id))
-                .toList();
         try {
             HostPort address = settings.bound(wanted.ownClientAddress());
             Optional<ClientTls> tls = ClientEndpoints.of(
@@ -291,22 +286,18 @@ public final class GroupServer implements AutoCloseable {
                         new MemberChannel(address.toString(), GrpcEndpoints.connect(address, tls, threads.clients())));
             }
         });
-        return InProcessClient.ofHosts(hosts, settings.requestTimeout);
+        HostChannels channels = new HostChannels(
+                hosts,
+                it -> GrpcEndpoints.connect(HostPort.parse(it), tls, threads.clients()),
+                settings.requestTimeout);
+        return InProcessClient.ofHosts(channels, settings.requestTimeout);
     }
 
     /**
      * The client for this process: always the same object, which only the server can close. It calls this host without
      * a socket, and the others with this host's certificate.
-     *
-     * @throws IllegalStateException unless {@link GroupServerBuilder#clientAddresses(String)} has listed all other
-     *     hosts
      */
     public GroupClient client() {
-        if (!unlistedHosts.isEmpty()) {
-            throw new IllegalStateException(
-                    "the hosts " + unlistedHosts + " may lead groups, but their client addresses are"
-                            + " unknown: call clientAddresses(\"1=host:port,...\") on the builder");
-        }
         return client;
     }
 

@@ -172,8 +172,9 @@ public final class GroupServerBuilder {
     }
 
     /**
-     * The client addresses of all hosts, by node id: {@code 1=host:port,2=host:port}. {@link GroupServer#client} needs
-     * them to reach the groups that other hosts lead. This host's own is the default for {@link #clientAddress}.
+     * Client addresses of hosts, by node id: {@code 1=host:port,2=host:port}. {@link GroupServer#client} and the HTTP
+     * gateway prefer them to those in the catalog, and need them only for hosts that have not registered there. This
+     * host's own is the default for {@link #clientAddress}.
      */
     public GroupServerBuilder clientAddresses(String addresses) {
         return clientAddresses(ServiceOptions.addresses(addresses));

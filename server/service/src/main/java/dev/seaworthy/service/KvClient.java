@@ -5,12 +5,14 @@ import dev.seaworthy.client.ClientLoop;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.ExecutionTracker;
+import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.client.Rpc;
 import dev.seaworthy.client.UnaryCall;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchResponse;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Sockets;
 import dev.seaworthy.node.transport.TlsFiles;
@@ -27,14 +29,17 @@ import io.grpc.stub.ClientCalls;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -54,6 +59,15 @@ public final class KvClient implements AutoCloseable {
     private final List<HostPort> endpoints;
     private final Duration timeout;
     private final ClientLoop loop;
+    private final Function<HostPort, ManagedChannel> connector;
+
+    /** Only the calls of the service {@code Groups} use these two, so that a client of members learns no addresses. */
+    private final HostChannels hosts;
+
+    private final ClientLoop hostLoop;
+
+    /** For the calls to one of the {@link #unlistedHosts}. */
+    private final Map<HostPort, ManagedChannel> unlisted = new ConcurrentHashMap<>();
 
     /** A client that is anonymous, or the user of its certificate; otherwise like the constructor below. */
     public KvClient(List<HostPort> endpoints, Optional<TlsFiles> tls, Duration timeout) throws IOException {
@@ -73,14 +87,15 @@ public final class KvClient implements AutoCloseable {
         this.endpoints = endpoints.stream().distinct().toList();
         this.timeout = timeout;
         try {
-            for (HostPort endpoint : this.endpoints) {
-                channels.put(endpoint, GrpcEndpoints.connect(endpoint, tls, login, network));
-            }
+            connector = GrpcEndpoints.connector(tls, login, network);
+            this.endpoints.forEach(it -> channels.put(it, connector.apply(it)));
         } catch (IOException | RuntimeException e) {
             closeNetwork();
             throw e;
         }
         loop = loopFor(List.copyOf(channels.entrySet()));
+        hosts = newHostChannels();
+        hostLoop = new ClientLoop(hosts);
     }
 
     /** A client with the options of a {@link dev.seaworthy.client.SeaworthyClient}. */
@@ -88,19 +103,50 @@ public final class KvClient implements AutoCloseable {
         Optional<LoginInterceptor> login = options.user().map(LoginInterceptor::new);
         endpoints = options.members().stream().map(HostPort::parse).distinct().toList();
         timeout = options.timeout();
+        connector = it -> GrpcEndpoints.connect(it, options.security(), login, network);
         try {
-            endpoints.forEach(it -> channels.put(it, GrpcEndpoints.connect(it, options.security(), login, network)));
+            endpoints.forEach(it -> channels.put(it, connector.apply(it)));
         } catch (RuntimeException e) {
             closeNetwork();
             throw e;
         }
         loop = loopFor(List.copyOf(channels.entrySet()));
+        hosts = newHostChannels();
+        hostLoop = new ClientLoop(hosts);
+    }
+
+    private HostChannels newHostChannels() {
+        return new HostChannels(wrap(channels.entrySet()), it -> connector.apply(HostPort.parse(it)), timeout);
     }
 
     static ClientLoop loopFor(List<Map.Entry<HostPort, ManagedChannel>> members) {
-        return new ClientLoop(members.stream()
+        return new ClientLoop(wrap(members));
+    }
+
+    private static List<MemberChannel> wrap(Collection<Map.Entry<HostPort, ManagedChannel>> members) {
+        return members.stream()
                 .map(it -> new MemberChannel(it.getKey().toString(), it.getValue()))
-                .toList());
+                .toList();
+    }
+
+    /**
+     * Asks for the hosts of the cluster that none of the endpoints reaches. The methods that take an endpoint accept
+     * these, too. Needs no quorum, and never fails.
+     *
+     * @return empty also for members, for hosts that have not registered their addresses, and if no host answers
+     */
+    public List<HostPort> unlistedHosts() {
+        List<HostPort> found = hosts.unlisted().stream().map(HostPort::parse).toList();
+        unlisted.forEach((address, channel) -> {
+            if (!found.contains(address) && unlisted.remove(address, channel)) {
+                channel.shutdown();
+            }
+        });
+        return found;
+    }
+
+    private ManagedChannel channelTo(HostPort endpoint) {
+        return channels.containsKey(endpoint) ? channels.get(endpoint) : unlisted.computeIfAbsent(endpoint, connector);
     }
 
     /**
@@ -135,8 +181,9 @@ public final class KvClient implements AutoCloseable {
     }
 
     BlockingRequest submit(Rpc<?, ?> rpc, RetryPolicy policy, Duration limit) {
+        boolean isForHosts = GroupsGrpc.SERVICE_NAME.equals(rpc.method().getServiceName());
         return new BlockingRequest(
-                loop, endpoints, (core, now, deadline) -> core.call(now, rpc, policy, deadline), limit);
+                isForHosts ? hostLoop : loop, (core, now, deadline) -> core.call(now, rpc, policy, deadline), limit);
     }
 
     /**
@@ -173,7 +220,7 @@ public final class KvClient implements AutoCloseable {
     /** Like {@link #read}, but asks this member only, once. */
     public <Q extends Message, R extends Message> void readAt(
             HostPort endpoint, MethodDescriptor<Q, R> method, Q request, Consumer<R> pieces) {
-        ClientCall<Q, R> call = channels.get(endpoint).newCall(method, CallOptions.DEFAULT);
+        ClientCall<Q, R> call = channelTo(endpoint).newCall(method, CallOptions.DEFAULT);
         try {
             ClientCalls.blockingServerStreamingCall(call, request).forEachRemaining(pieces);
         } catch (StatusRuntimeException failure) {
@@ -191,7 +238,7 @@ public final class KvClient implements AutoCloseable {
     public <Q extends Message, R extends Message> R uploadAt(
             HostPort endpoint, MethodDescriptor<Q, R> method, Iterator<Q> pieces) {
         RequestStream<Q, R> stream = new RequestStream<>();
-        ClientCalls.asyncClientStreamingCall(channels.get(endpoint).newCall(method, CallOptions.DEFAULT), stream);
+        ClientCalls.asyncClientStreamingCall(channelTo(endpoint).newCall(method, CallOptions.DEFAULT), stream);
         try {
             return stream.send(pieces);
         } catch (StatusRuntimeException failure) {
@@ -220,8 +267,8 @@ public final class KvClient implements AutoCloseable {
      */
     public KvSession session(Duration ttl) {
         long seconds = ttl.plusNanos(999_999_999).toSeconds();
-        BlockingRequest lease = new BlockingRequest(
-                loop, endpoints, (core, now, deadline) -> core.lease(now, seconds, deadline), timeout);
+        BlockingRequest lease =
+                new BlockingRequest(loop, (core, now, deadline) -> core.lease(now, seconds, deadline), timeout);
         return new KvSession(this, lease, timeout);
     }
 
@@ -231,7 +278,7 @@ public final class KvClient implements AutoCloseable {
      * @throws KvClientException if it does not answer in time, or refuses
      */
     public <Q extends Message, R extends Message> R askAt(HostPort endpoint, MethodDescriptor<Q, R> method, Q request) {
-        ManagedChannel channel = channels.get(endpoint);
+        ManagedChannel channel = channelTo(endpoint);
         // After a failure, gRPC would wait for up to two minutes before it connects again.
         channel.resetConnectBackoff();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -245,6 +292,9 @@ public final class KvClient implements AutoCloseable {
     @Override
     public void close() {
         loop.close().join();
+        hostLoop.close().join();
+        hosts.close();
+        unlisted.values().forEach(ManagedChannel::shutdownNow);
         closeNetwork();
     }
 

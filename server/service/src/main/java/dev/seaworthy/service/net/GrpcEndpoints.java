@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Creates the servers and gRPC channels for clients, with TLS on both sides or in plaintext. */
 public final class GrpcEndpoints {
@@ -41,17 +42,32 @@ public final class GrpcEndpoints {
     /** The same for a user. */
     public static ManagedChannel connect(HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login)
             throws IOException {
-        return builderFor(address, tls, login).build();
+        return connector(tls, login, null).apply(address);
     }
 
     /** The same on the given threads, instead of those that gRPC shares. */
     public static ManagedChannel connect(
             HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login, EventLoopGroup threads)
             throws IOException {
-        return builderFor(address, tls, login)
-                .eventLoopGroup(threads)
-                .channelType(Sockets.client())
-                .build();
+        return connector(tls, login, threads).apply(address);
+    }
+
+    /**
+     * Reads the certificates now, for channels to any addresses later.
+     *
+     * @param threads null for those that gRPC shares
+     */
+    public static Function<HostPort, ManagedChannel> connector(
+            Optional<TlsFiles> tls, Optional<LoginInterceptor> login, EventLoopGroup threads) throws IOException {
+        SslContext context = tls.isPresent() ? ClientTls.client(tls.get()) : null;
+        return address -> {
+            NettyChannelBuilder builder = channelTo(address, context);
+            login.ifPresent(builder::intercept);
+            if (threads != null) {
+                builder.eventLoopGroup(threads).channelType(Sockets.client());
+            }
+            return builder.build();
+        };
     }
 
     /** The same with gRPC's own form of certificates. */
@@ -62,13 +78,6 @@ public final class GrpcEndpoints {
         MemberChannel.configure(builder);
         login.ifPresent(builder::intercept);
         return builder.eventLoopGroup(threads).channelType(Sockets.client()).build();
-    }
-
-    private static NettyChannelBuilder builderFor(
-            HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login) throws IOException {
-        NettyChannelBuilder builder = channelTo(address, tls.isPresent() ? ClientTls.client(tls.get()) : null);
-        login.ifPresent(builder::intercept);
-        return builder;
     }
 
     /** A channel from member to member. Its callbacks run on the threads of this group and must not block. */

@@ -50,8 +50,8 @@ public final class GroupBackups implements AutoCloseable {
     /**
      * Connects on the first use.
      *
-     * @param options the client addresses of all hosts, the certificate of an administrator, and how long to wait for
-     *     each answer
+     * @param options the client address of at least one host, as for a {@code GroupClient}, the certificate of an
+     *     administrator, and how long to wait for each answer
      */
     public GroupBackups(ConnectOptions options) {
         hosts = options.members().stream().map(HostPort::parse).toList();
@@ -80,7 +80,7 @@ public final class GroupBackups implements AutoCloseable {
         Path part = BackupFiles.partOf(target);
         GrpcHostConnection.run(
                 client,
-                hosts,
+                allHosts(),
                 timeout,
                 it -> new GroupSave(group, /* allowStale= */ false, new Outcomes()).fromHosts(it, part));
         try {
@@ -119,12 +119,16 @@ public final class GroupBackups implements AutoCloseable {
         try (ScratchFolder scratch = ScratchFolder.ofSystem()) {
             BackupFiles files = new GroupUpload(restore, acceptsStoreLoss, Optional.empty(), BackupProgress.NONE)
                     .prepare(backup, scratch);
-            GrpcHostConnection.run(client, hosts, timeout, it -> restore.run(files, it, outcomes));
+            GrpcHostConnection.run(client, allHosts(), timeout, it -> restore.run(files, it, outcomes));
         }
         if (!outcomes.failed.isEmpty()) {
             throw new IOException(
                     "the groups " + outcomes.failed + " were not restored from " + backup + "; the log has the causes");
         }
+    }
+
+    private List<HostPort> allHosts() {
+        return GrpcHostConnection.withRunningHosts(client, hosts);
     }
 
     @Override

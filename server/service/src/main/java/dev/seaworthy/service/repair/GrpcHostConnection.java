@@ -35,13 +35,17 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Calls a host over gRPC. Thread-safe. Internal: not part of the supported API. */
 public record GrpcHostConnection(KvClient client, HostPort endpoint) implements HostConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(GrpcHostConnection.class);
     private static final int PIECE_BYTES = 256 << 10;
 
     public interface Procedure {
@@ -59,6 +63,23 @@ public record GrpcHostConnection(KvClient client, HostPort endpoint) implements 
         } catch (HostCallException e) {
             throw (KvClientException) e.getCause();
         }
+    }
+
+    /**
+     * The endpoints, and the other hosts of their cluster that answer. A procedure may insist on an answer from each
+     * host that it is given, and the user could not leave out one that is down.
+     */
+    public static List<HostPort> withRunningHosts(KvClient client, List<HostPort> endpoints) {
+        List<HostPort> all = new ArrayList<>(endpoints);
+        for (HostPort other : client.unlistedHosts()) {
+            try {
+                client.askAt(other, GroupsGrpc.getHostStatusMethod(), HostStatusRequest.getDefaultInstance());
+                all.add(other);
+            } catch (KvClientException e) {
+                LOG.debug("leaving out the host at {}", other, e);
+            }
+        }
+        return all;
     }
 
     private static HostCallException failure(KvClientException e) {
