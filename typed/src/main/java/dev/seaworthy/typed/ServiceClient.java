@@ -1,22 +1,27 @@
 package dev.seaworthy.typed;
 
+import dev.seaworthy.client.Shards;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.typed.runtime.Caller;
 import dev.seaworthy.typed.runtime.Contract;
+import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.InvocationRecorder;
 import dev.seaworthy.typed.runtime.Request;
+import dev.seaworthy.typed.runtime.ShardedCaller;
 import dev.seaworthy.typed.runtime.TimerAdministration;
 import dev.seaworthy.typed.runtime.Tracing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Calls a service through a {@link StateMachineHandle}: a server in this process, a remote cluster, or one group.
+ * Calls a service through a {@link StateMachineHandle}: a server in this process, a remote cluster, or one group. It
+ * can also {@linkplain #of(Class, Shards) route calls by key} to many groups.
  *
  * <p>A command that returns was executed exactly once, and one that throws a business error had no effect. Queries are
  * linearizable. Every other outcome is a {@link CallFailedException}. Calls that are pending together have no order.
@@ -29,9 +34,14 @@ public final class ServiceClient<S> {
     private final Class<S> type;
     private final Caller caller;
 
-    private ServiceClient(Class<S> type, Caller caller) {
+    /** Null unless the client was created for shards. */
+    private final ShardedCaller shards;
+
+    /** The caller has no handle if each call chooses its group. */
+    private ServiceClient(Class<S> type, Caller caller, ShardedCaller shards) {
         this.type = type;
         this.caller = caller;
+        this.shards = shards;
     }
 
     /**
@@ -40,7 +50,72 @@ public final class ServiceClient<S> {
      * @throws IllegalArgumentException if {@link Service#of} would refuse the interface
      */
     public static <S> ServiceClient<S> of(Class<S> type, StateMachineHandle handle) {
-        return new ServiceClient<>(type, Caller.of(Contract.of(type), Objects.requireNonNull(handle, "handle")));
+        return new ServiceClient<>(type, Caller.of(Contract.of(type), Objects.requireNonNull(handle, "handle")), null);
+    }
+
+    /**
+     * Creates a client that sends each call to the group of its first argument, which must be a {@code String},
+     * {@code long}, {@code int} or {@code UUID}. Any other call throws an {@link IllegalArgumentException}; make it
+     * through {@link #forKey(String)} or {@link #inGroup}.
+     *
+     * <p>Positions, terms, subscriptions and parked timers belong to one group. Their methods need such a view, too,
+     * and otherwise throw an {@link IllegalStateException}.
+     *
+     * @throws IllegalArgumentException if {@link Service#of} would refuse the interface
+     */
+    public static <S> ServiceClient<S> of(Class<S> type, Shards shards) {
+        return new ServiceClient<>(
+                type, Caller.of(Contract.of(type), null), new ShardedCaller(Objects.requireNonNull(shards, "shards")));
+    }
+
+    /**
+     * A view that sends all calls to the group of this key, whatever their arguments.
+     *
+     * @throws IllegalStateException unless this client was created for {@link Shards}
+     */
+    public ServiceClient<S> forKey(String key) {
+        return inGroup(requireShards().groupOfKey(key));
+    }
+
+    /** The same for a number. */
+    public ServiceClient<S> forKey(long key) {
+        return forKey(Long.toString(key));
+    }
+
+    /** The same for a UUID. */
+    public ServiceClient<S> forKey(UUID key) {
+        return forKey(key.toString());
+    }
+
+    /**
+     * The same for the group with this id, for example to query each group in turn.
+     *
+     * @throws IllegalArgumentException if it is not one of the shards
+     */
+    public ServiceClient<S> inGroup(long groupId) {
+        return new ServiceClient<>(type, requireShards().inGroup(groupId, caller), shards);
+    }
+
+    private ShardedCaller requireShards() {
+        if (shards == null) {
+            throw new IllegalStateException("this client has one group: create it with GroupClient.shards(count)");
+        }
+        return shards;
+    }
+
+    private Caller callerFor(Invocation call) {
+        return caller.handle() == null ? shards.inGroup(shards.groupOf(call), caller) : caller;
+    }
+
+    private Caller ofOneGroup() {
+        if (caller.handle() == null) {
+            throw new IllegalStateException("this concerns one group: choose it with forKey(key) or inGroup(id) first");
+        }
+        return caller;
+    }
+
+    private CompletableFuture<Object> send(Invocation call) {
+        return callerFor(call).send(call);
     }
 
     /**
@@ -48,7 +123,7 @@ public final class ServiceClient<S> {
      * thread's interrupt status.
      */
     public S blocking() {
-        return type.cast(caller.contract().proxy(caller::await));
+        return type.cast(caller.contract().proxy(call -> callerFor(call).await(call)));
     }
 
     /**
@@ -63,7 +138,7 @@ public final class ServiceClient<S> {
      */
     @SuppressWarnings("unchecked") // the function returns what its method does
     public <R> CompletableFuture<R> callAsync(ServiceCall<S, R> call) {
-        return (CompletableFuture<R>) caller.send(InvocationRecorder.recordCall(type, call));
+        return (CompletableFuture<R>) send(InvocationRecorder.recordCall(type, call));
     }
 
     /**
@@ -72,7 +147,7 @@ public final class ServiceClient<S> {
      * @throws IllegalArgumentException unless the function calls one method, and that is {@code void}
      */
     public CompletableFuture<Void> runAsync(ServiceAction<S> call) {
-        return caller.send(InvocationRecorder.recordVoidCall(type, call)).thenAccept(result -> {});
+        return send(InvocationRecorder.recordVoidCall(type, call)).thenAccept(result -> {});
     }
 
     /**
@@ -95,7 +170,7 @@ public final class ServiceClient<S> {
         if (term < 1) {
             throw new IllegalArgumentException("terms begin at 1, not at " + term);
         }
-        return viewWith(new Caller.View(term, view().readsNearest(), view().key(), view().tracing()));
+        return viewWith(new Caller.View(term, ofOneGroup().view().readsNearest(), view().key(), view().tracing()));
     }
 
     /**
@@ -125,7 +200,8 @@ public final class ServiceClient<S> {
     }
 
     private ServiceClient<S> viewWith(Caller.View view) {
-        return new ServiceClient<>(type, new Caller(caller.contract(), caller.handle(), caller.position(), view));
+        return new ServiceClient<>(
+                type, new Caller(caller.contract(), caller.handle(), caller.position(), view), shards);
     }
 
     /**
@@ -160,22 +236,21 @@ public final class ServiceClient<S> {
 
     private TimerAdministration administration() {
         Contract contract = Contract.of(TimerAdministration.class);
-        return (TimerAdministration)
-                contract.proxy(new Caller(
-                        contract,
-                        caller.handle(),
-                        caller.position(),
-                        new Caller.View(view().term(), false, null, Tracing.NONE))::await);
+        return (TimerAdministration) contract.proxy(new Caller(
+                contract,
+                ofOneGroup().handle(),
+                caller.position(),
+                new Caller.View(view().term(), false, null, Tracing.NONE))::await);
     }
 
     /** The log index of the newest state that this client and its views have seen; 0 before the first answer. */
     public long position() {
-        return caller.position().get();
+        return ofOneGroup().position().get();
     }
 
     /** Raises the position to that of another client of the same group, so that this one reads its writes, too. */
     public void advanceTo(long position) {
-        caller.position().accumulateAndGet(position, Math::max);
+        ofOneGroup().position().accumulateAndGet(position, Math::max);
     }
 
     /**
@@ -183,11 +258,11 @@ public final class ServiceClient<S> {
      * ends the subscription.
      */
     public <E> Subscription subscribe(Topic<E> topic, Consumer<? super E> listener) {
-        return caller.handle().subscribe(topic.name(), Caller.decoding(topic, listener));
+        return ofOneGroup().handle().subscribe(topic.name(), Caller.decoding(topic, listener));
     }
 
     /** The same, beginning with retained events, such as from {@link Subscription#nextSequence}. */
     public <E> Subscription subscribe(Topic<E> topic, long fromSequence, Consumer<? super E> listener) {
-        return caller.handle().subscribe(topic.name(), fromSequence, Caller.decoding(topic, listener));
+        return ofOneGroup().handle().subscribe(topic.name(), fromSequence, Caller.decoding(topic, listener));
     }
 }

@@ -12,26 +12,18 @@ import dev.seaworthy.typed.codec.LimitExceededException;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
- * Reads the items of an import in batches. Besides JSON lines, it accepts what editors and {@code jq} make of them:
- * other line ends, blank lines, indentation, one array around all, a byte order mark, and UTF-16. Not thread safe.
+ * Reads the items of an import. Besides JSON lines, it accepts what editors and {@code jq} make of them: other line
+ * ends, blank lines, indentation, one array around all, a byte order mark, and UTF-16. Not thread safe.
  */
 final class ImportFile implements AutoCloseable {
-    private static final int BATCH_ITEMS_MAX = 1_000;
-    private static final int BATCH_BYTES = 256 << 10;
-
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
     private final Path file;
     private final JsonParser json;
-
-    /** The first item of the next batch; null if there is none yet. */
-    private Item ahead;
 
     /** @param line where it begins, from 1 */
     record Item(long line, Json json) {}
@@ -41,29 +33,8 @@ final class ImportFile implements AutoCloseable {
         json = JSON.createParser(file.toFile());
     }
 
-    /** Empty at the end of the file. A large item is alone in its batch. */
-    List<Item> nextBatch() throws IOException {
-        List<Item> batch = new ArrayList<>();
-        long bytes = 0;
-        for (Item item = next(); item != null; item = next()) {
-            bytes += item.json().bytes().length;
-            if (!batch.isEmpty() && (batch.size() == BATCH_ITEMS_MAX || bytes > BATCH_BYTES)) {
-                ahead = item;
-                break;
-            }
-            batch.add(item);
-        }
-        return batch;
-    }
-
     /** Null at the end of the file. */
     Item next() throws IOException {
-        Item item = ahead;
-        ahead = null;
-        return item == null ? read() : item;
-    }
-
-    private Item read() throws IOException {
         long line = 0;
         try {
             JsonToken token = json.nextToken();

@@ -18,17 +18,33 @@ final class RunningService implements ServiceReading {
     private final JsonCaller caller;
     private final Runnable close;
 
+    /** Null for members. */
+    private final GroupClient hosts;
+
     RunningService(ClientOptions options, OptionalLong group) {
         if (group.isPresent()) {
-            GroupClient hosts = InProcessClient.ofHosts(options.connectToHosts(), options.timeout());
+            hosts = InProcessClient.ofHosts(options.connectToHosts(), options.timeout());
             handle = hosts.group(group.getAsLong());
             close = () -> InProcessClient.shutdown(hosts);
         } else {
             StateMachineClient members = new InProcessClient(options.connect(), options.timeout()).stateMachine();
+            hosts = null;
             handle = members;
             close = members::close;
         }
         caller = new JsonCaller(handle, null);
+    }
+
+    private RunningService(GroupClient hosts, long groupId) {
+        this.hosts = hosts;
+        handle = hosts.group(groupId);
+        caller = new JsonCaller(handle, null);
+        close = () -> {};
+    }
+
+    /** The service in another group of the same hosts. It shares this one's connections. */
+    RunningService inGroup(long groupId) {
+        return new RunningService(hosts, groupId);
     }
 
     StateMachineHandle handle() {

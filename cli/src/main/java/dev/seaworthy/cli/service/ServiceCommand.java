@@ -1,10 +1,13 @@
 package dev.seaworthy.cli.service;
 
+import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -69,12 +72,28 @@ public final class ServiceCommand implements Runnable {
                             paramLabel = "TEXT",
                             description = "A repetition with this key gets the first result.")
                     String key,
+            @Mixin GroupsOption groups,
             @Mixin ServiceOptions options) {
         List<Json> values = Stream.ofNullable(arguments)
                 .flatMap(List::stream)
                 .map(it -> ServiceOptions.valueOf("an argument", it))
                 .toList();
-        return options.run(service -> options.print(service.call(method, key, values)));
+        OptionalLong group =
+                groups.router(options).map(it -> groupOf(it, values)).orElseGet(options::group);
+        return options.runIn(group, service -> options.print(service.call(method, key, values)));
+    }
+
+    private static OptionalLong groupOf(KeyRouter router, List<Json> arguments) {
+        OptionalLong group =
+                arguments.isEmpty() ? OptionalLong.empty() : GroupsOption.groupOf(router, arguments.get(0), false);
+        if (group.isEmpty()) {
+            throw new BadInputException("--groups needs a string or a whole number as the first argument: use --group");
+        } else if (GroupsOption.groupOf(router, arguments.get(0), true).orElse(group.getAsLong())
+                != group.getAsLong()) {
+            throw new BadInputException(
+                    "write the UUID in lower case; if it is a String, use --group " + group.getAsLong());
+        }
+        return group;
     }
 
     @Command(

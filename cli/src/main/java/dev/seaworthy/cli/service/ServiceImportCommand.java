@@ -6,6 +6,8 @@ import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.ShutdownHook;
+import dev.seaworthy.cli.service.ImportTargets.Target;
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
@@ -17,8 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +41,9 @@ import picocli.CommandLine.ParentCommand;
         })
 final class ServiceImportCommand implements Callable<Integer> {
     private static final int DIGESTS_IN_MEMORY_MAX = 200_000;
+
+    /** Odd, so that equal digests differ between groups: an index is unique only within its group. */
+    private static final long GROUP_SALT = 0x9E3779B97F4A7C15L;
 
     @Parameters(paramLabel = "FILE", description = "One JSON object per line.")
     private Path file;
@@ -55,6 +64,9 @@ final class ServiceImportCommand implements Callable<Integer> {
     @Mixin
     private ServiceOptions options;
 
+    @Mixin
+    private GroupsOption groups;
+
     @ParentCommand
     private ServiceCommand parent;
 
@@ -62,6 +74,9 @@ final class ServiceImportCommand implements Callable<Integer> {
 
     /** Whether the file has timers or messages, which must not act on half of the data. */
     private boolean suspends;
+
+    /** The items of all groups that the current step has handled. */
+    private long lines;
 
     @Override
     public Integer call() {
@@ -72,9 +87,12 @@ final class ServiceImportCommand implements Callable<Integer> {
                             : "there is no file " + file);
         }
         progress = new ProgressLine(options.client.err(), parent.context);
-        return options.run(service -> {
+        Optional<KeyRouter> router = groups.router(options);
+        return options.runIn(router.isPresent() ? OptionalLong.of(1) : options.group(), service -> {
             try {
-                return importInto(service, idOfFile());
+                // With another number of groups, each group would get other lines of the same file.
+                String id = idOfFile() + router.map(it -> "/" + it.groups()).orElse("");
+                return importInto(new ImportTargets(service, router), id);
             } catch (IOException e) {
                 throw new BadInputException("cannot import " + file + ": " + e, e);
             } finally {
@@ -95,75 +113,82 @@ final class ServiceImportCommand implements Callable<Integer> {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    private int importInto(RunningService service, String id) throws IOException {
-        Json last = service.query("$lastImport");
-        ImportProgress earlier = last.text().equals("null") || restarts || onlyChecks
-                ? null
-                : last.as(ImportProgress.class, "the progress");
-        boolean continues = earlier != null && earlier.id().equals(id);
-        if (continues && earlier.isComplete()) {
+    private int importInto(ImportTargets targets, String id) throws IOException {
+        for (Target target : targets.all) {
+            readProgress(target, id);
+        }
+        if (targets.all.stream().allMatch(it -> it.isComplete)) {
             return options.fail(
                     ExitCode.FOUND, "the import of this file is complete; to write it again, add --restart");
-        } else if (earlier != null && !continues && !earlier.isComplete()) {
-            return options.fail(
-                    ExitCode.FOUND,
-                    "the import of another file is running, or was interrupted after "
-                            + NumberFormats.count(earlier.items(), "line")
-                            + ": complete that, or give it up with --restart");
+        } else if (!targets.all.stream().allMatch(it -> it.continues)) {
+            check(targets);
         }
-        long lines = continues ? earlier.items() : check(service);
         if (onlyChecks) {
             progress.erase();
             return options.print(
                     Json.object("valid", lines),
                     "checked " + NumberFormats.count(lines, "line") + "; nothing was written");
-        } else if (continues) {
-            suspends = earlier.suspends();
+        }
+        lines = targets.all.stream().mapToLong(it -> it.written).sum();
+        if (targets.all.stream().anyMatch(it -> it.continues)) {
             options.client.err().println("continuing after " + NumberFormats.count(lines, "line"));
         }
-        int version = new Fields("the description", service.describe()).get("codeVersion", Integer.class);
-        if (restarts) {
-            service.execute(version, "$forgetImport");
-        }
-        if (staysSuspended) {
-            service.execute(version, "$suspend", true);
-        }
-        lines = write(service, id, continues ? lines : 0, version);
+        write(targets, id);
         progress.erase();
         return options.print(Json.object("imported", lines), "imported " + NumberFormats.count(lines, "line"));
     }
 
-    /** Returns the number of items. */
-    private long check(RunningService service) throws IOException {
+    private void readProgress(Target target, String id) {
+        Json last = target.service.query("$lastImport");
+        if (last.text().equals("null") || restarts || onlyChecks) {
+            return;
+        }
+        ImportProgress earlier = last.as(ImportProgress.class, "the progress");
+        if (earlier.id().equals(id)) {
+            target.continues = true;
+            target.isComplete = earlier.isComplete();
+            target.written = earlier.items();
+            suspends |= earlier.suspends();
+        } else if (!earlier.isComplete()) {
+            throw new ServiceFailure(
+                    ExitCode.FOUND,
+                    target.prefix() + "the import of another file is running, or was interrupted after "
+                            + NumberFormats.count(earlier.items(), "line")
+                            + ": complete that, or give it up with --restart");
+        }
+    }
+
+    private void check(ImportTargets targets) throws IOException {
         Path folder = Files.createTempDirectory("seaworthy-import");
         ShutdownHook cleanup = new ShutdownHook(() -> Folders.remove(folder));
         try (ImportFile in = new ImportFile(file);
                 DuplicateFinder keys = new DuplicateFinder(folder, DIGESTS_IN_MEMORY_MAX)) {
-            long count = 0;
-            for (List<ImportFile.Item> batch = in.nextBatch(); !batch.isEmpty(); batch = in.nextBatch()) {
-                check(service, in, batch, keys);
-                count += batch.size();
-                show("checking", count);
-            }
+            targets.forEachBatch(in, (target, batch) -> {
+                if (!target.continues) {
+                    check(target, in, batch, keys);
+                }
+                show("checking", batch);
+            });
             keys.find().ifPresent(it -> {
                 throw in.badLine(
                         it.line(), "line " + it.firstLine() + " has the same key, or the same key of a unique index");
             });
-            return count;
         } finally {
             cleanup.remove();
             Folders.remove(folder);
         }
     }
 
-    private void check(RunningService service, ImportFile in, List<ImportFile.Item> batch, DuplicateFinder keys)
+    private void check(Target target, ImportFile in, List<ImportFile.Item> batch, DuplicateFinder keys)
             throws IOException {
         List<Json> results;
         try {
-            results = service.query("$checkImport", jsonOf(batch)).elements("the results");
+            results = target.service.query("$checkImport", jsonOf(batch)).elements("the results");
         } catch (ServiceFailure e) {
             throw new ServiceFailure(
-                    e.exitCode, placeOf(batch) + " could not be checked, and nothing was written: " + e.getMessage());
+                    e.exitCode,
+                    target.prefix() + placeOf(batch) + " could not be checked, and nothing was written: "
+                            + e.getMessage());
         }
         for (int i = 0; i < results.size(); i++) {
             ImportFile.Item item = batch.get(i);
@@ -171,33 +196,57 @@ final class ServiceImportCommand implements Callable<Integer> {
                 throw in.badLine(item.line(), results.get(i).as(String.class, "the result"));
             }
             for (Json digest : results.get(i).elements("the digests")) {
-                keys.add(Long.parseLong(digest.text()), item.line());
+                keys.add(Long.parseLong(digest.text()) + target.groupId * GROUP_SALT, item.line());
             }
             suspends |=
                     !item.json().text().startsWith("{\"table\"") && !new Fields("the item", item.json()).has("table");
         }
     }
 
-    /** Returns the number of all items. */
-    private long write(RunningService service, String id, long skipped, int version) throws IOException {
-        long count = 0;
-        List<ImportFile.Item> batch = List.of();
+    private void write(ImportTargets targets, String id) throws IOException {
+        Map<Target, Integer> versions = new HashMap<>();
+        for (Target target : targets.all) {
+            int version = new Fields("the description", target.service.describe()).get("codeVersion", Integer.class);
+            versions.put(target, version);
+            if (restarts) {
+                target.service.execute(version, "$forgetImport");
+            }
+            if (staysSuspended) {
+                target.service.execute(version, "$suspend", true);
+            }
+        }
         try (ImportFile in = new ImportFile(file)) {
-            while (count < skipped && in.next() != null) {
-                count++;
+            targets.forEachBatch(in, (target, batch) -> {
+                execute(
+                        target,
+                        placeOf(batch),
+                        versions.get(target),
+                        "$import",
+                        id,
+                        target.written,
+                        jsonOf(batch),
+                        suspends);
+                target.written += batch.size();
+                show("importing", batch);
+            });
+        }
+        for (Target target : targets.all) {
+            if (target.groupId != 0 && target.written == 0 && !target.continues) {
+                // A group without lines needs the record, too, or the import would never count as complete.
+                execute(target, "its end", versions.get(target), "$import", id, 0, List.of(), false);
             }
-            for (batch = in.nextBatch(); !batch.isEmpty(); batch = in.nextBatch()) {
-                service.execute(version, "$import", id, count, jsonOf(batch), suspends);
-                count += batch.size();
-                show("importing", count);
-            }
-            service.execute(version, "$endImport", id);
-            return count;
+            execute(target, "its end", versions.get(target), "$endImport", id);
+        }
+    }
+
+    private static void execute(Target target, String place, int version, String method, Object... arguments) {
+        try {
+            target.service.execute(version, method, arguments);
         } catch (ServiceFailure e) {
             throw new ServiceFailure(
                     e.exitCode,
-                    "the import has stopped at " + (batch.isEmpty() ? "its end" : placeOf(batch))
-                            + "; repeat the command to continue: " + e.getMessage());
+                    target.prefix() + "the import has stopped at " + place + "; repeat the command to continue: "
+                            + e.getMessage());
         }
     }
 
@@ -213,7 +262,8 @@ final class ServiceImportCommand implements Callable<Integer> {
         return batch.stream().map(ImportFile.Item::json).toList();
     }
 
-    private void show(String step, long lines) {
+    private void show(String step, List<ImportFile.Item> batch) {
+        lines += batch.size();
         if (progress.isDue()) {
             progress.show(step + "; " + NumberFormats.count(lines, "line") + " so far");
         }

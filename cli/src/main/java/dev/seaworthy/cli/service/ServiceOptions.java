@@ -29,7 +29,12 @@ final class ServiceOptions {
 
     /** Runs the body of a command; a failure is reported in one line and by the exit code. */
     int run(ToIntFunction<RunningService> body) {
-        try (RunningService service = new RunningService(client, group())) {
+        return runIn(group(), body);
+    }
+
+    /** The same in another group than that of {@code --group}. */
+    int runIn(OptionalLong groupId, ToIntFunction<RunningService> body) {
+        try (RunningService service = new RunningService(client, groupId)) {
             return body.applyAsInt(service);
         } catch (ServiceFailure e) {
             return fail(e.exitCode, e.getMessage());

@@ -94,6 +94,16 @@ public final class GroupClient implements AutoCloseable {
     }
 
     /**
+     * The groups 1 to {@code count}, to reach them by key, whether or not they exist.
+     *
+     * @param count must be the same in all clients, for as long as the data exists
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public Shards shards(int count) {
+        return new Shards(this, new KeyRouter(count));
+    }
+
+    /**
      * Creates a group with one voter on each of these hosts. It can be used as soon as the future completes; its first
      * request waits for the election.
      *

@@ -12,6 +12,7 @@ import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
@@ -59,6 +60,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,6 +69,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -341,6 +344,23 @@ public final class GroupServer implements AutoCloseable {
     /** This host's metrics, without those of the JVM, for your Prometheus registry; one host per registry. */
     public MultiCollector metrics() {
         return pages.collector();
+    }
+
+    /** Like {@link RaftServer#checkReadiness}, for this host. */
+    public Map<String, String> checkReadiness() {
+        return failures(pages::readiness);
+    }
+
+    /** Like {@link RaftServer#checkLiveness}. A replica that has halted alone does not count. */
+    public Map<String, String> checkLiveness() {
+        return failures(pages::liveness);
+    }
+
+    private Map<String, String> failures(Supplier<CompletableFuture<List<HealthCheckResult>>> probe) {
+        NodeHalt halt = events.halt().getNow(null);
+        return halt == null
+                ? RaftServer.failuresIn(probe.get().join())
+                : Map.of("host", "it has halted with " + halt.code() + ": " + halt.evidence());
     }
 
     /** The leader of a group as far as this host's replica knows; 0 if it knows none, or there is no such replica. */

@@ -379,8 +379,12 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
         if (halt != null) {
             return Map.of("replica", "it has halted with " + halt.code() + ": " + halt.evidence());
         }
+        return failuresIn(probe.get().join());
+    }
+
+    static Map<String, String> failuresIn(List<HealthCheckResult> checks) {
         Map<String, String> failures = new LinkedHashMap<>();
-        probe.get().join().stream()
+        checks.stream()
                 .filter(check -> !check.isPassed())
                 .forEach(check -> failures.put(check.name(), check.trouble()));
         return Collections.unmodifiableMap(failures);

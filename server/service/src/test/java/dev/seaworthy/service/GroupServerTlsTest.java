@@ -68,6 +68,23 @@ class GroupServerTlsTest {
         }
     }
 
+    @Test
+    void aLearnedAddressMustBeInTheCertificateOfItsHost(@TempDir Path home) throws Exception {
+        TlsFiles tls = new Certificates(home.resolve("ca")).certificate("host", "ip:127.0.0.1", "-1H");
+        try (EmbeddedGroupCluster cluster = EmbeddedGroupCluster.start(
+                        home,
+                        3,
+                        (id, it) -> it.tls(tls)
+                                .clientAddress(id == 3 ? "localhost:0" : "127.0.0.1:0")
+                                .stateMachines(group -> new NoOpStateMachine(() -> {})));
+                GroupClient client = clientOf(cluster.server(1), tls)) {
+            client.createGroup(2, List.of(2L)).join();
+            client.createGroup(3, List.of(3L)).join();
+            client.group(2).execute(new byte[1]).join();
+            assertThrows(CompletionException.class, client.group(3).execute(new byte[1], Duration.ofSeconds(2))::join);
+        }
+    }
+
     private static GroupClient clientOf(GroupServer server, TlsFiles tls) throws IOException {
         return new GroupClient(ConnectOptions.of(server.clientAddress().toString())
                 .withTimeout(Duration.ofMinutes(1))

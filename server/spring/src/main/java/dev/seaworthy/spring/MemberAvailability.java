@@ -1,6 +1,5 @@
 package dev.seaworthy.spring;
 
-import dev.seaworthy.service.RaftServer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -16,9 +15,9 @@ import org.springframework.boot.availability.ReadinessState;
  */
 final class MemberAvailability implements ApplicationAvailability {
     private final ApplicationAvailability application;
-    private final Supplier<RaftServer> server;
+    private final Supplier<ServerProbes> server;
 
-    MemberAvailability(ApplicationAvailability application, Supplier<RaftServer> server) {
+    MemberAvailability(ApplicationAvailability application, Supplier<ServerProbes> server) {
         this.application = application;
         this.server = server;
     }
@@ -39,9 +38,9 @@ final class MemberAvailability implements ApplicationAvailability {
         AvailabilityChangeEvent<S> event = application.getLastChangeEvent(type);
         AvailabilityState state = event == null ? null : event.getState();
         if (state == LivenessState.CORRECT) {
-            return unlessFailed(event, server.get().checkLiveness(), type.cast(LivenessState.BROKEN));
+            return unlessFailed(event, server.get().liveness().get(), type.cast(LivenessState.BROKEN));
         } else if (state == ReadinessState.ACCEPTING_TRAFFIC) {
-            return unlessFailed(event, server.get().checkReadiness(), type.cast(ReadinessState.REFUSING_TRAFFIC));
+            return unlessFailed(event, server.get().readiness().get(), type.cast(ReadinessState.REFUSING_TRAFFIC));
         }
         return event;
     }

@@ -1,9 +1,13 @@
 package dev.seaworthy.spring;
 
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.Shards;
 import dev.seaworthy.client.StateMachineHandle;
-import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.GroupServer;
+import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.storage.StoreException;
@@ -15,6 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,16 +33,19 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Starts the member, adds its relay, and reacts to its halt.
+ * Starts the member or the host, adds its relay, and reacts to its halt.
  *
  * <p>Spring closes the server like any other bean: after the web server has stopped, and after the beans that use it.
  */
 final class MemberLifecycle implements SmartInitializingSingleton, DisposableBean {
     private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
+    private static final long CREATION_SECONDS = 30;
+    private static final long RETRY_SECONDS = 2;
 
     private final ConfigurableApplicationContext context;
     private final SeaworthyProperties properties;
     private Path temporaryDirectory;
+    private volatile boolean isDestroyed;
 
     MemberLifecycle(ConfigurableApplicationContext context, SeaworthyProperties properties) {
         this.context = context;
@@ -45,7 +55,7 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
     RaftServer start(Service<?> service, Stream<RaftServerCustomizer> customizers) throws IOException {
         if (relayNames().isEmpty()) {
             // Fails now, and not after waiting for the other members. The listener is never used.
-            listenerOf(Relay.of(service), null);
+            listenerOf(() -> Relay.of(service).on((StateMachineHandle) null));
         }
         RaftServerBuilder server = RaftServer.builder();
         customizers.forEach(it -> it.customize(server));
@@ -70,11 +80,58 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         } else {
             server.stateMachine(service.inMemory());
         }
-        return startInterruptibly(server.haltListener(this::onHalt));
+        return startInterruptibly(server.haltListener(this::onHalt)::start);
+    }
+
+    GroupServer startHost(Service<?> service, Stream<GroupServerCustomizer> customizers) throws IOException {
+        if (relayNames().isEmpty()) {
+            listenerOf(() -> Relay.of(service).on((GroupClient) null));
+        }
+        GroupServerBuilder server = GroupServer.builder();
+        customizers.forEach(it -> it.customize(server));
+        properties.applyTo(server);
+        if (properties.tables() == SeaworthyProperties.Tables.DISK) {
+            server.durableStateMachines(group -> service.onDisk());
+        } else {
+            server.stateMachines(group -> service.inMemory());
+        }
+        server.listener(new HostListener() {
+            @Override
+            public void onHalt(NodeHalt halt) {
+                MemberLifecycle.this.onHalt(halt);
+            }
+        });
+        GroupServer host = startInterruptibly(server::start);
+        if (!Boolean.TRUE.equals(properties.join())) {
+            // A host must also start without a quorum, so the creation may have to go on in the background.
+            createGroups(host)
+                    .completeOnTimeout(null, CREATION_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        }
+        return host;
+    }
+
+    private CompletableFuture<Shards> createGroups(GroupServer host) {
+        if (isDestroyed) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return host.client()
+                .shards(properties.groups())
+                .createAll(properties.replicasPerGroup())
+                .exceptionallyComposeAsync(
+                        failure -> {
+                            LOG.warn("Trying again to create the missing Seaworthy groups: {}", failure.getMessage());
+                            return createGroups(host);
+                        },
+                        CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS));
+    }
+
+    private interface Start<T> {
+        T start() throws IOException;
     }
 
     /** A new member waits for the others without a timeout, and Boot's shutdown hook would wait for it. */
-    private RaftServer startInterruptibly(RaftServerBuilder server) throws InterruptedIOException {
+    private <T> T startInterruptibly(Start<T> server) throws InterruptedIOException {
         Thread hook = new Thread(Thread.currentThread()::interrupt, "seaworthy-interrupt-start");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
@@ -95,9 +152,18 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
     /** The relay is added last, so that its handlers can use the client. */
     @Override
     public void afterSingletonsInstantiated() {
-        RaftServer server = context.getBean(SeaworthyAutoConfiguration.SERVER, RaftServer.class);
+        Object server = context.getBean(SeaworthyAutoConfiguration.SERVER);
+        if (server instanceof GroupServer host && relayNames().isEmpty()) {
+            // A GroupOutbox needs a relay, but no handler.
+            host.addLeadershipListeners(Relay.of(context.getBean(Service.class)).on(host.client()));
+        }
         for (String name : relayNames()) {
-            server.addLeadershipListener(listenerOf(context.getBean(name, Relay.class), server));
+            Relay relay = context.getBean(name, Relay.class);
+            if (server instanceof GroupServer host) {
+                host.addLeadershipListeners(listenerOf(() -> relay.on(host.client())));
+            } else if (server instanceof RaftServer member) {
+                member.addLeadershipListener(listenerOf(() -> relay.on(member)));
+            }
             // The member closes before the beans that deliver its messages.
             context.getBeanFactory().registerDependentBean(name, SeaworthyAutoConfiguration.SERVER);
         }
@@ -112,9 +178,9 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         return names;
     }
 
-    private static LeadershipListener listenerOf(Relay relay, StateMachineHandle server) {
+    private static <T> T listenerOf(Supplier<T> relay) {
         try {
-            return relay.on(server);
+            return relay.get();
         } catch (IllegalStateException e) {
             throw new SetupException(
                     "The service's messages cannot be delivered: " + e.getMessage(),
@@ -141,6 +207,7 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
 
     @Override
     public void destroy() throws IOException {
+        isDestroyed = true;
         FileSystemUtils.deleteRecursively(temporaryDirectory);
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.spring;
 
+import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Service;
@@ -7,23 +8,27 @@ import io.micrometer.observation.ObservationRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Primary;
 
 /**
  * Runs the application's {@link Service} bean as one member, as the {@code seaworthy.*} properties and the
  * {@link RaftServerCustomizer} beans say. It adds these beans: the {@link RaftServer}, a
  * {@link dev.seaworthy.typed.ServiceClient}, and the service's interface. A {@link dev.seaworthy.typed.Relay} bean
- * delivers the outboxes, and a {@link CallTracer} bean replaces the observations.
+ * delivers the outboxes, and a {@link CallTracer} bean replaces the observations. With {@code seaworthy.groups}, the
+ * server is a {@link GroupServer}, and the client routes by key.
  *
  * <p>Boot finds this class itself. Name it only to exclude it, or to import it into a test.
  */
@@ -31,6 +36,7 @@ import org.springframework.context.annotation.Primary;
 @EnableConfigurationProperties(SeaworthyProperties.class)
 public final class SeaworthyAutoConfiguration {
     static final String SERVER = "seaworthyServer";
+    private static final String GROUPS = "seaworthy.groups";
 
     SeaworthyAutoConfiguration() {}
 
@@ -45,6 +51,7 @@ public final class SeaworthyAutoConfiguration {
     }
 
     @Bean(SERVER)
+    @ConditionalOnProperty(name = GROUPS, havingValue = "false", matchIfMissing = true)
     RaftServer seaworthyServer(
             MemberLifecycle lifecycle,
             Service<?> service,
@@ -52,6 +59,25 @@ public final class SeaworthyAutoConfiguration {
             ObjectProvider<RaftServerCustomizer> customizers)
             throws IOException {
         return lifecycle.start(service.withTracer(tracer), customizers.orderedStream());
+    }
+
+    @Bean(SERVER)
+    @ConditionalOnProperty(GROUPS)
+    GroupServer seaworthyHost(
+            MemberLifecycle lifecycle,
+            Service<?> service,
+            CallTracer tracer,
+            ObjectProvider<GroupServerCustomizer> customizers)
+            throws IOException {
+        return lifecycle.startHost(service.withTracer(tracer), customizers.orderedStream());
+    }
+
+    @Bean
+    @DependsOn(SERVER)
+    ServerProbes seaworthyProbes(BeanFactory beans) {
+        return beans.getBean(SERVER) instanceof GroupServer host
+                ? ServerProbes.of(host)
+                : ServerProbes.of(beans.getBean(SERVER, RaftServer.class));
     }
 
     /** Spring itself depends on the Observation API, but only Actuator defines a registry. */
@@ -66,12 +92,12 @@ public final class SeaworthyAutoConfiguration {
     @Bean
     @Primary
     ApplicationAvailability seaworthyAvailability(
-            ApplicationAvailability application, ObjectProvider<RaftServer> server) {
+            ApplicationAvailability application, ObjectProvider<ServerProbes> server) {
         return new MemberAvailability(application, server::getObject);
     }
 
-    private static Map<String, Object> details(RaftServer server, Map<String, String> failures) {
-        return Map.of("nodeId", server.nodeId(), "leaderId", server.leaderId(), "failedChecks", failures);
+    private static Map<String, Object> details(ServerProbes server, Map<String, String> failures) {
+        return Map.of("nodeId", server.nodeId(), "leaderId", server.leaderId().getAsLong(), "failedChecks", failures);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -79,9 +105,9 @@ public final class SeaworthyAutoConfiguration {
     static final class Boot3Health {
         @Bean
         @ConditionalOnMissingBean(name = "seaworthyHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator seaworthyHealthIndicator(RaftServer server) {
+        org.springframework.boot.actuate.health.HealthIndicator seaworthyHealthIndicator(ServerProbes server) {
             return () -> {
-                Map<String, String> failures = server.checkReadiness();
+                Map<String, String> failures = server.readiness().get();
                 return org.springframework.boot.actuate.health.Health.status(failures.isEmpty() ? "UP" : "DOWN")
                         .withDetails(details(server, failures))
                         .build();
@@ -94,9 +120,9 @@ public final class SeaworthyAutoConfiguration {
     static final class Boot4Health {
         @Bean
         @ConditionalOnMissingBean(name = "seaworthyHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator seaworthyHealthIndicator(RaftServer server) {
+        org.springframework.boot.health.contributor.HealthIndicator seaworthyHealthIndicator(ServerProbes server) {
             return () -> {
-                Map<String, String> failures = server.checkReadiness();
+                Map<String, String> failures = server.readiness().get();
                 return org.springframework.boot.health.contributor.Health.status(failures.isEmpty() ? "UP" : "DOWN")
                         .withDetails(details(server, failures))
                         .build();
@@ -108,7 +134,7 @@ public final class SeaworthyAutoConfiguration {
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static final class Metrics {
         @Bean
-        MemberMeters seaworthyMeters(RaftServer server, ObjectProvider<PrometheusRegistry> prometheus) {
+        MemberMeters seaworthyMeters(ServerProbes server, ObjectProvider<PrometheusRegistry> prometheus) {
             return new MemberMeters(server.metrics(), prometheus.getIfUnique());
         }
     }

@@ -1,6 +1,8 @@
 package dev.seaworthy.spring;
 
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.storage.LogStoreKind;
 import java.io.File;
@@ -23,8 +25,11 @@ record SeaworthyProperties(
         Tables tables,
         LogStoreKind logStore,
         Duration requestTimeout,
-        Tls tls) {
+        Tls tls,
+        Integer groups,
+        Integer replicas) {
 
+    private static final int REPLICAS_DEFAULT = 3;
     private static final String ALL_OR_NONE = "Set seaworthy.node-id, seaworthy.members and seaworthy.directory."
             + " For one member with temporary data, remove all seaworthy.* properties.";
     private static final String TLS_FILES =
@@ -38,7 +43,7 @@ record SeaworthyProperties(
     record Tls(String certificate, String key, String authorities) {}
 
     boolean isEmpty() {
-        return equals(new SeaworthyProperties(null, null, null, null, null, null, null, null, null));
+        return equals(new SeaworthyProperties(null, null, null, null, null, null, null, null, null, null, null));
     }
 
     /** @throws SetupException if a property is missing or malformed */
@@ -58,11 +63,52 @@ record SeaworthyProperties(
             server.join();
         }
         if (tls != null) {
-            server.tls(TlsFiles.of(
-                    file("tls.certificate", tls.certificate()),
-                    file("tls.key", tls.key()),
-                    file("tls.authorities", tls.authorities())));
+            server.tls(tlsFiles());
         }
+        if (replicas != null) {
+            require("groups", groups, "Set it, or remove seaworthy.replicas.");
+        }
+    }
+
+    /** The same for a host. */
+    void applyTo(GroupServerBuilder server) {
+        require("node-id", nodeId, ALL_OR_NONE);
+        require("members", members, ALL_OR_NONE);
+        require("directory", directory, ALL_OR_NONE);
+        require("client-address", clientAddress, "With seaworthy.groups, set it to a host:port that the others reach.");
+        apply("groups", groups, KeyRouter::new, "Set it to the number of groups, and never change it.");
+        apply("node-id", nodeId, server::nodeId, "Set it to this host's id in seaworthy.members.");
+        apply("members", members, server::hosts, "List every host, as in 1=host:port,2=host:port.");
+        apply("directory", directory, it -> server.directory(Path.of(it)), "Set it to the path of a directory.");
+        apply("client-address", clientAddress, server::clientAddress, "Set it to host:port.");
+        apply("request-timeout", requestTimeout, server::requestTimeout, "Set it to a duration such as 10s.");
+        if (logStore == LogStoreKind.SEGMENTS) {
+            throw new SetupException("A host keeps its log in LevelDB", "Remove seaworthy.log-store.");
+        } else if (!Boolean.TRUE.equals(join) && (replicasPerGroup() < 1 || replicasPerGroup() > hostCount())) {
+            throw new SetupException(
+                    "seaworthy.replicas is invalid: " + replicas, "Set it to a number from 1 to that of the hosts.");
+        }
+        if (Boolean.TRUE.equals(join)) {
+            server.join();
+        }
+        if (tls != null) {
+            server.tls(tlsFiles());
+        }
+    }
+
+    int replicasPerGroup() {
+        return replicas == null ? Math.min(REPLICAS_DEFAULT, hostCount()) : replicas;
+    }
+
+    private int hostCount() {
+        return members.split(",", -1).length;
+    }
+
+    private TlsFiles tlsFiles() {
+        return TlsFiles.of(
+                file("tls.certificate", tls.certificate()),
+                file("tls.key", tls.key()),
+                file("tls.authorities", tls.authorities()));
     }
 
     /** Does not repeat the value, which may be the content of a key. */
@@ -93,10 +139,14 @@ record SeaworthyProperties(
     /** Explains a failure of {@link RaftServerBuilder#start}, whose messages name the methods of the builder. */
     SetupException explain(Exception failure) {
         String problem = String.valueOf(failure.getMessage())
-                .replace("call tls(files), or ", "set seaworthy.tls.*, or let a RaftServerCustomizer call ")
+                .replace(
+                        "call tls(files), or ",
+                        "set seaworthy.tls.*, or let a " + (groups == null ? "Raft" : "Group")
+                                + "ServerCustomizer call ")
                 .replace("call tls(files)", "set seaworthy.tls.*")
                 .replace("nodeId(id)", "seaworthy.node-id")
                 .replace("members(list)", "seaworthy.members")
+                .replace("hosts(list)", "seaworthy.members")
                 .replace("nodeId and members", "seaworthy.node-id and seaworthy.members")
                 .replace("clientAddress", "seaworthy.client-address")
                 .replace("join()", "seaworthy.join=true");

@@ -1,5 +1,6 @@
 package dev.seaworthy.spring;
 
+import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Service;
@@ -39,14 +40,23 @@ final class ServiceBeans implements BeanFactoryPostProcessor {
                 define(
                         ResolvableType.forClassWithGenerics(ServiceClient.class, type),
                         SeaworthyAutoConfiguration.SERVER,
-                        () -> ServiceClient.of(type, beans.getBean(SeaworthyAutoConfiguration.SERVER, RaftServer.class))
-                                .withTracer(beans.getBean(CallTracer.class))));
+                        () -> clientOf(type, beans).withTracer(beans.getBean(CallTracer.class))));
         registry.registerBeanDefinition(
                 "seaworthyBlockingClient",
                 define(
                         ResolvableType.forClass(type),
                         CLIENT,
                         () -> beans.getBean(CLIENT, ServiceClient.class).blocking()));
+    }
+
+    private static ServiceClient<?> clientOf(Class<?> type, ConfigurableListableBeanFactory beans) {
+        Object server = beans.getBean(SeaworthyAutoConfiguration.SERVER);
+        return server instanceof GroupServer host
+                ? ServiceClient.of(
+                        type,
+                        host.client()
+                                .shards(beans.getBean(SeaworthyProperties.class).groups()))
+                : ServiceClient.of(type, (RaftServer) server);
     }
 
     private static RootBeanDefinition define(ResolvableType type, String dependency, Supplier<?> instance) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.client.Shards;
+import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Relay;
@@ -33,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -261,6 +266,31 @@ class StarterTest {
                         .getStatus()
                         .getCode())
                 .toList();
+    }
+
+    @Test
+    void onePropertyDividesTheServiceAmongGroups() {
+        try (var app = run(
+                List.of(ClinicApplication.class),
+                PROBES,
+                "--seaworthy.groups=4",
+                "--seaworthy.node-id=1",
+                "--seaworthy.members=1=127.0.0.1:0",
+                "--seaworthy.client-address=127.0.0.1:0",
+                "--seaworthy.directory=" + data)) {
+            long visit = app.getBean(Clinic.class).book("Ada");
+            Shards shards = app.getBean(GroupServer.class).client().shards(4);
+            for (long id = 1; id <= 4; id++) {
+                assertEquals(
+                        id == shards.forKey("Ada").id() ? List.of(visit) : List.of(),
+                        ServiceClient.of(Clinic.class, shards.group(id))
+                                .blocking()
+                                .visitsOf("Ada"));
+            }
+            ApplicationAvailability availability = app.getBean(ApplicationAvailability.class);
+            assertEquals(ReadinessState.ACCEPTING_TRAFFIC, availability.getReadinessState());
+            assertEquals(LivenessState.CORRECT, availability.getLivenessState());
+        }
     }
 
     private static ConfigurableApplicationContext run(List<Class<?>> sources, String... arguments) {

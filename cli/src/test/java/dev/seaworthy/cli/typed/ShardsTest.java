@@ -1,0 +1,180 @@
+package dev.seaworthy.cli.typed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.KeyRouter;
+import dev.seaworthy.client.Shards;
+import dev.seaworthy.service.EmbeddedGroupCluster;
+import dev.seaworthy.typed.GroupOutbox;
+import dev.seaworthy.typed.Query;
+import dev.seaworthy.typed.Relay;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.Table;
+import dev.seaworthy.typed.TableAccess;
+import dev.seaworthy.typed.Transaction;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("e2e")
+@Timeout(120)
+class ShardsTest {
+    private static final int GROUPS = 5;
+
+    interface Stock {
+        long add(String item, long amount);
+
+        void rename(String from, String to);
+
+        @Query
+        long ordered(UUID order);
+
+        @Query
+        long items();
+    }
+
+    record Rules(Transaction tx) implements Stock {
+        static final Table<String, Long> ITEMS = Table.of("items", String.class, Long.class);
+        static final Table<UUID, Long> ORDERS = Table.of("orders", UUID.class, Long.class);
+        static final GroupOutbox<Stock> MOVES = GroupOutbox.of("moves", Stock.class);
+        static final KeyRouter ROUTER = new KeyRouter(GROUPS);
+        static final Service<Stock> SERVICE =
+                Service.of(Stock.class, Rules::new).withTableAccess(TableAccess.WRITE);
+
+        @Override
+        public long add(String item, long amount) {
+            return tx.put(ITEMS, item, tx.get(ITEMS, item).orElse(0L) + amount);
+        }
+
+        @Override
+        public void rename(String from, String to) {
+            long amount = tx.get(ITEMS, from).orElse(0L);
+            tx.put(ITEMS, from, 0L);
+            tx.send(MOVES, ROUTER.groupOf(to), it -> it.add(to, amount), it -> it.add(from, amount));
+        }
+
+        @Override
+        public long ordered(UUID order) {
+            return tx.get(ORDERS, order).orElse(0L);
+        }
+
+        @Override
+        public long items() {
+            return tx.scan(ITEMS).keys().count();
+        }
+    }
+
+    @TempDir
+    static Path home;
+
+    private static EmbeddedGroupCluster cluster;
+    private static GroupClient client;
+    private static ServiceClient<Stock> stock;
+
+    @BeforeAll
+    static void createTheGroupsFromTwoClientsAtOnce() throws Exception {
+        cluster = EmbeddedGroupCluster.start(home, 2, (id, it) -> it.stateMachines(group -> Rules.SERVICE.inMemory()));
+        cluster.servers()
+                .forEach(it -> it.addLeadershipListeners(Relay.of(Rules.SERVICE).on(it.client())));
+        client = new GroupClient(cluster.connectOptions().withTimeout(Duration.ofMinutes(1)));
+        CompletableFuture<Shards> other =
+                cluster.server(2).client().shards(GROUPS).createAll(1);
+        stock = ServiceClient.of(Stock.class, client.shards(GROUPS).createAll(1).join());
+        other.join();
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void clientsRulesAndTheCommandAgreeOnTheGroupOfAKey() throws Exception {
+        assertEquals(5, stock.blocking().add("tea", 5));
+        assertEquals(
+                6,
+                ServiceClient.of(Stock.class, client.shards(GROUPS).forKey("tea"))
+                        .blocking()
+                        .add("tea", 1));
+        assertEquals("7", run("call add tea 1 --groups 5").expect(0).out().strip());
+        assertTrue(stock.forKey("tea").position() > 0);
+
+        stock.runAsync(it -> it.rename("tea", "coffee")).join();
+        while (stock.blocking().add("coffee", 0) != 7) {
+            Thread.onSpinWait();
+        }
+        assertThrows(IllegalArgumentException.class, stock.blocking()::items);
+        assertThrows(IllegalStateException.class, stock::position);
+        assertThrows(IllegalStateException.class, () -> stock.inTerm(1));
+        assertThrows(IllegalArgumentException.class, () -> stock.inGroup(GROUPS + 1));
+    }
+
+    @Test
+    void anImportChecksAllGroupsFirstAndContinuesInEach() throws Exception {
+        UUID order = UUID.fromString("123e4567-e89b-12d3-a456-426614174abc");
+        List<String> lines = new ArrayList<>();
+        IntStream.range(0, 6_000).forEach(i -> lines.add(row("items", "item" + i, i)));
+        lines.add(row("orders", order.toString().toUpperCase(Locale.ROOT), 9));
+        long before = items();
+        for (String bad :
+                List.of(row("items", "x", "\"many\""), row("items", "item7", 1), "{\"sequence\":\"s\",\"value\":1}")) {
+            Files.writeString(home.resolve("rows"), String.join("\n", lines) + "\n" + bad);
+            String refusal = run("import ~ --groups 5").expect(2).err();
+            assertTrue(refusal.contains("line 6002"), refusal);
+        }
+        assertEquals(before, items());
+
+        Files.write(home.resolve("rows"), lines);
+        assertTrue(run("import ~ --groups 5").expect(0).out().contains("6,001 lines"));
+        assertEquals(before + 6_000, items());
+        assertEquals(9, stock.blocking().ordered(order));
+        run("import ~ --groups 5").expect(1);
+
+        // As if the command had been killed before it reached one group.
+        long forgotten = Rules.ROUTER.groupOf("item1");
+        run("call $forgetImport --group " + forgotten).expect(0);
+        IntStream.range(0, 10).forEach(i -> stock.blocking().add("item" + i, 100));
+        assertTrue(run("import ~ --groups 5").expect(0).err().contains("continuing"));
+        for (int i = 0; i < 10; i++) {
+            assertEquals(
+                    Rules.ROUTER.groupOf("item" + i) == forgotten ? i : i + 100,
+                    stock.blocking().add("item" + i, 0));
+        }
+    }
+
+    private static long items() {
+        return LongStream.rangeClosed(1, GROUPS)
+                .map(id -> stock.inGroup(id).blocking().items())
+                .sum();
+    }
+
+    private static String row(String table, String key, Object value) {
+        return "{\"table\":\"" + table + "\",\"key\":\"" + key + "\",\"value\":" + value + "}";
+    }
+
+    private static Shell.Outcome run(String command) {
+        List<String> words = new ArrayList<>(List.of(("service " + command + " --timeout 60s --endpoints").split(" ")));
+        words.replaceAll(it -> it.equals("~") ? home.resolve("rows").toString() : it);
+        words.add(cluster.server(1).clientAddress().toString());
+        return Shell.run(words.toArray(String[]::new));
+    }
+}
