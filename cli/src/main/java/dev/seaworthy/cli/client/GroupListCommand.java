@@ -125,7 +125,7 @@ final class GroupListCommand implements Callable<Integer> {
         ClusterSurvey survey = new ClusterSurvey(OptionalLong.empty(), List.of());
         HostStatusRequest.Builder request =
                 HostStatusRequest.newBuilder().setWithReplicas(true).setWithLoad(withLoad());
-        for (HostPort endpoint : options.endpoints()) {
+        for (HostPort endpoint : options.allHosts(client)) {
             try {
                 LongFunction<HostStatusResponse> pageAfter = after -> client.askAt(
                         endpoint,
@@ -140,7 +140,7 @@ final class GroupListCommand implements Callable<Integer> {
         if (!survey.unaskedHosts().isEmpty()) {
             options.err()
                     .println("The replicas on hosts " + GroupCommand.joined(survey.unaskedHosts())
-                            + " were not checked: list all hosts in --endpoints.");
+                            + " were not checked: add their addresses to --endpoints.");
         }
         return survey;
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
@@ -11,6 +12,7 @@ import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
@@ -58,6 +60,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,6 +69,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,9 +99,6 @@ public final class GroupServer implements AutoCloseable {
     private final HostAddresses addresses;
     private final HostCalls calls;
     private final GroupClient client;
-
-    /** The other hosts without a client address. */
-    private final List<Long> unlistedHosts;
 
     private final OpsPages<HostHealth> pages;
     private final HostPort clientAddress;
@@ -132,9 +133,6 @@ public final class GroupServer implements AutoCloseable {
                 leadership::of,
                 System::currentTimeMillis,
                 evaluation.ofHost(task -> hostThread.execute(task), budgetBytes));
-        unlistedHosts = settings.peers.keySet().stream()
-                .filter(id -> id != settings.nodeId && !wanted.clientAddresses.containsKey(id))
-                .toList();
         try {
             HostPort address = settings.bound(wanted.ownClientAddress());
             Optional<ClientTls> tls = ClientEndpoints.of(
@@ -292,22 +290,18 @@ public final class GroupServer implements AutoCloseable {
                         new MemberChannel(address.toString(), GrpcEndpoints.connect(address, tls, threads.clients())));
             }
         });
-        return InProcessClient.ofHosts(hosts, settings.requestTimeout);
+        HostChannels channels = new HostChannels(
+                hosts,
+                it -> GrpcEndpoints.connect(HostPort.parse(it), tls, threads.clients()),
+                settings.requestTimeout);
+        return InProcessClient.ofHosts(channels, settings.requestTimeout);
     }
 
     /**
      * The client for this process: always the same object, which only the server can close. It calls this host without
      * a socket, and the others with this host's certificate.
-     *
-     * @throws IllegalStateException unless {@link GroupServerBuilder#clientAddresses(String)} has listed all other
-     *     hosts
      */
     public GroupClient client() {
-        if (!unlistedHosts.isEmpty()) {
-            throw new IllegalStateException(
-                    "the hosts " + unlistedHosts + " may lead groups, but their client addresses are"
-                            + " unknown: call clientAddresses(\"1=host:port,...\") on the builder");
-        }
         return client;
     }
 
@@ -351,6 +345,23 @@ public final class GroupServer implements AutoCloseable {
     /** This host's metrics, without those of the JVM, for your Prometheus registry; one host per registry. */
     public MultiCollector metrics() {
         return pages.collector();
+    }
+
+    /** Like {@link RaftServer#checkReadiness}, for this host. */
+    public Map<String, String> checkReadiness() {
+        return failures(pages::readiness);
+    }
+
+    /** Like {@link RaftServer#checkLiveness}. A replica that has halted alone does not count. */
+    public Map<String, String> checkLiveness() {
+        return failures(pages::liveness);
+    }
+
+    private Map<String, String> failures(Supplier<CompletableFuture<List<HealthCheckResult>>> probe) {
+        NodeHalt halt = events.halt().getNow(null);
+        return halt == null
+                ? RaftServer.failuresIn(probe.get().join())
+                : Map.of("host", "it has halted with " + halt.code() + ": " + halt.evidence());
     }
 
     /** The leader of a group as far as this host's replica knows; 0 if it knows none, or there is no such replica. */
