@@ -92,7 +92,8 @@ public final class PlacementBench implements Callable<Integer> {
     private static Topology topology(int hosts) {
         return new Topology(
                 LongStream.rangeClosed(1, hosts)
-                        .mapToObj(id -> new Topology.Host(new Member(id, id), "zone-" + id % ZONES, true, false, 0))
+                        .mapToObj(
+                                id -> new Topology.Host(new Member(id, id), "zone-" + id % ZONES, true, true, false, 0))
                         .toList(),
                 GROUPS);
     }

@@ -3,12 +3,17 @@ package dev.seaworthy.cli.embedded;
 import static dev.seaworthy.cli.embedded.CounterLogic.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.GroupServer;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +58,30 @@ class HostPlansTest {
         }
     }
 
+    @Test
+    void copyWithOtherAddressesDoesNotReachTheOriginalHosts() throws Exception {
+        List<String> other = Nodes.freeAddresses(2);
+        try (GroupCluster started =
+                new GroupCluster(home, 2, (id, server) -> server.stateMachines(group -> new MemoryCounter()))) {
+            cluster = started;
+            cluster.stop(1);
+            cluster.stop(2);
+            HostPort original = HostPort.parse(cluster.peerAddress(2));
+            try (ServerSocket ofOriginal = new ServerSocket(original.port());
+                    ServerSocket ofCopy =
+                            new ServerSocket(HostPort.parse(other.get(1)).port())) {
+                cluster.start(cluster.builder(1).hosts("1=" + other.get(0) + ",2=" + other.get(1)))
+                        .join();
+                // A host alternates between the addresses of one that does not answer.
+                for (int attempt = 0; attempt < 3; attempt++) {
+                    ofCopy.accept().close();
+                }
+                ofOriginal.setSoTimeout(1);
+                assertThrows(SocketTimeoutException.class, ofOriginal::accept);
+            }
+        }
+    }
+
     private void mistakesAreExplained() {
         assertRefused("group create 99", "give either the number of replicas");
         assertRefused("group create 99 --replicas 4", "needs 4 hosts, but only 3");
@@ -69,7 +98,7 @@ class HostPlansTest {
         CompletableFuture<GroupServer> joining = cluster.start(cluster.builder(4)
                 .hosts(follower + "=" + cluster.peerAddress(follower) + ",4=" + cluster.peerAddress(4))
                 .join());
-        run("host add 4 --peer " + cluster.peerAddress(4)).expect(0);
+        run("host add 4 --learner --peer " + cluster.peerAddress(4)).expect(0);
         joining.join();
 
         String plan = run("host rebalance --dry-run").expect(0).out();
@@ -112,23 +141,26 @@ class HostPlansTest {
         assertEquals(0, cluster.client.plans().rebalance().join().moves());
         assertTrue(run("host list").expect(0).out().contains("up, drained"));
         run("host resume 1").expect(0);
-        assertEquals(List.of(0, 9, 9, 9), replicas());
+        run("host drain 4").expect(0);
+        run("host resume 4").expect(0);
+        assertEquals(List.of(9, 9, 9, 0), replicas());
     }
 
     private void planWaitsForAHostAndSurvivesRestarts() throws InterruptedException {
-        cluster.stop(1);
-        await(() -> !hosts().at("/0/reachable").asBoolean());
-        run("host replace 4 --no-wait").expect(0);
+        cluster.stop(4);
+        await(() -> !hosts().at("/3/reachable").asBoolean());
+        run("host replace 1 --no-wait").expect(0);
         assertTrue(run("host list").expect(0).out().contains("0 of 9 moves are done"));
         run("host cancel").expect(0);
         assertEquals(Optional.empty(), cluster.client.plans().progress().join());
 
-        cluster.client.plans().replace(4, 1).join();
+        cluster.client.plans().replace(1, 4).join();
         cluster.restart(2);
         cluster.restart(3);
-        cluster.restart(1);
+        cluster.restart(4);
         await(() -> cluster.client.plans().progress().join().isEmpty());
-        cluster.stop(4);
+        cluster.stop(1);
+        assertEquals(List.of("voter", "voter", "voter"), hosts().findValuesAsText("role"));
         assertEquals(List.of(9, 9, 9), replicas());
     }
 

@@ -57,6 +57,11 @@ public final class HostTable {
         return records.get(host);
     }
 
+    /** Whether a host has run on this disk. It may have been removed since. */
+    public boolean hasRegistered(long diskId) {
+        return records.values().stream().anyMatch(it -> it.host().diskId() == diskId && it.isRegistered());
+    }
+
     /** Empty if the host has none, or has not registered. */
     public String zoneOf(Member host) {
         return records.containsKey(host) ? records.get(host).zone() : "";
@@ -72,7 +77,7 @@ public final class HostTable {
         return plan;
     }
 
-    /** A view of the groups whose moves a plan has begun, and that have not ended. */
+    /** A view of the groups whose moves the plan has begun, and that have not ended. */
     public SortedSet<Long> movingGroups() {
         return Collections.unmodifiableSortedSet(moving);
     }
@@ -109,6 +114,8 @@ public final class HostTable {
     void endPlan() {
         if (plan != null) {
             plan = null;
+            // A move that cannot end must not hold up later plans.
+            moving.clear();
             drains.replaceAll((host, drain) -> new Drain(host, 0, false));
             version++;
         }

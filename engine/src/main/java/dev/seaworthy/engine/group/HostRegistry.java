@@ -42,6 +42,9 @@ public final class HostRegistry {
     /** Null unless this host is to be registered. */
     private HostRecord own;
 
+    /** A host that is being added, until its address is submitted. */
+    private HostRecord introduced;
+
     private boolean initiates;
     private boolean isSubmitting;
     private long reportedVersion;
@@ -85,6 +88,7 @@ public final class HostRegistry {
                     .filter(Objects::nonNull)
                     .toList());
         }
+        submitIntroduction();
         if (!isSubmitting
                 && !own.equals(table.recordOf(host.self))
                 && members().contains(host.self)
@@ -102,7 +106,8 @@ public final class HostRegistry {
     private Optional<String> whyUnsupported() {
         for (Member other :
                 catalog.hosts().version() > 0 ? List.<Member>of() : members().members()) {
-            OptionalInt announced = host.peers.capabilitiesOf(other);
+            // One that is down may be being rolled back.
+            OptionalInt announced = isUp(other) ? host.peers.capabilitiesOf(other) : OptionalInt.empty();
             if (!other.equals(host.self) && !Capabilities.have(announced.orElse(0), Capabilities.HOST_TABLE)) {
                 return Optional.of("host " + other.nodeId()
                         + (announced.isPresent()
@@ -115,7 +120,7 @@ public final class HostRegistry {
 
     /** Why the zones of the hosts that run are not known yet; empty if they are. Makes the hosts register. */
     public Optional<String> requireRecords() {
-        initiates = true;
+        initiates |= whyUnsupported().isEmpty();
         return whyUnsupported()
                 .or(() -> hosts().stream()
                         .filter(it -> it.isReachable()
@@ -131,8 +136,18 @@ public final class HostRegistry {
 
     /** Stores the address of a host that is being added, so that any leader of the catalog can reach it. */
     public void introduce(Member added, String peerAddress) {
-        if (own != null && whyUnsupported().isEmpty()) {
-            client.submit(new HostCommand.Register(new HostRecord(added, peerAddress, "", "")), outcome -> {});
+        introduced = own == null ? null : new HostRecord(added, peerAddress, "", "");
+        submitIntroduction();
+    }
+
+    /** It may be the first command, so the new host must have announced that it knows them. */
+    private void submitIntroduction() {
+        if (introduced != null
+                && (catalog.hosts().version() > 0
+                        || members().contains(introduced.host())
+                                && whyUnsupported().isEmpty())) {
+            client.submit(new HostCommand.Register(introduced), outcome -> {});
+            introduced = null;
         }
     }
 
@@ -195,6 +210,7 @@ public final class HostRegistry {
                     it.member(),
                     table.zoneOf(it.member()),
                     isKnown && drain == null,
+                    it.isReachable(),
                     drain != null,
                     drain == null ? 0 : drain.successorId()));
         }

@@ -11,6 +11,8 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.placement.MovePlan;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * Carries out the catalog's plan while this host leads the catalog: begins its moves, removes the hosts that it
@@ -33,6 +35,7 @@ final class PlanExecutor {
     // What the waiting moves were computed for.
     private long version = -1;
     private Configuration hosts;
+    private List<Member> runningHosts;
 
     /** Whether a computation, a removal or the end of the plan is under way. */
     private boolean isBusy;
@@ -64,7 +67,13 @@ final class PlanExecutor {
     }
 
     private boolean isCurrent() {
-        return catalog.hosts().version() == version && registry.members().equals(hosts);
+        return catalog.hosts().version() == version
+                && registry.members().equals(hosts)
+                && runningHosts().equals(runningHosts);
+    }
+
+    private List<Member> runningHosts() {
+        return hosts.members().stream().filter(registry::isUp).toList();
     }
 
     private boolean isIdle() {
@@ -75,6 +84,7 @@ final class PlanExecutor {
         waiting.clear();
         version = catalog.hosts().version();
         hosts = registry.members();
+        runningHosts = runningHosts();
         nextPlanNanos = host.now + host.options.limits().electionTimeoutMinNanos();
         boolean wasIdle = isIdle();
         isBusy = true;
@@ -150,10 +160,27 @@ final class PlanExecutor {
             } else {
                 Group group = host.groups.get(GroupCatalog.GROUP_ID);
                 MembershipChange change =
-                        new MembershipChange(group.core().configurationIndex(), hosts.without(leaving));
+                        new MembershipChange(group.core().configurationIndex(), hostsWithout(leaving));
                 host.ports.observer().onRemovingHost(leaving, change);
                 group.changeMembership(change, outcome -> isBusy = false);
             }
         });
+    }
+
+    /** A learner takes over the vote, unless a new voter has been added for that: their number is then even. */
+    private Configuration hostsWithout(Member leaving) {
+        HostTable table = catalog.hosts();
+        Configuration rest = hosts.without(leaving);
+        if (!hosts.isVoter(leaving) || hosts.voters().size() % 2 == 0) {
+            return rest;
+        }
+        List<String> zones = rest.voters().stream().map(table::zoneOf).toList();
+        long successorId = table.drainOf(leaving).successorId();
+        return rest.learners().stream()
+                .filter(it -> registry.isUp(it) && table.drainOf(it) == null)
+                .min(Comparator.comparing((Member it) -> zones.contains(table.zoneOf(it)))
+                        .thenComparing(it -> it.nodeId() != successorId))
+                .map(rest::withVoter)
+                .orElse(rest);
     }
 }

@@ -18,10 +18,12 @@ public final class Topology {
     /**
      * @param zone empty if it has none
      * @param acceptsReplicas false if it is drained, or its zone is not known yet
+     * @param isUp whether it seems to run
      * @param isDrained whether its replicas are to leave
      * @param successorId the node that should get those; 0 for any
      */
-    public record Host(Member member, String zone, boolean acceptsReplicas, boolean isDrained, long successorId) {}
+    public record Host(
+            Member member, String zone, boolean acceptsReplicas, boolean isUp, boolean isDrained, long successorId) {}
 
     private final List<Host> hosts;
     private final int replicasPerHostMax;
@@ -87,8 +89,8 @@ public final class Topology {
     }
 
     /**
-     * The best other host for the replica in this position: in a zone with the fewest other replicas, and there the one
-     * with the lowest load. {@link #NONE} if no host admits it.
+     * The best other host for the replica in this position: in a zone with the fewest other replicas, and there, of
+     * those that run if any does, the one with the lowest load. {@link #NONE} if no host admits it.
      *
      * @param first the host that wins a tie. If it varies, the groups of a failed host have many different partners
      */
@@ -97,7 +99,9 @@ public final class Topology {
         long bestCost = Long.MAX_VALUE;
         for (int i = 0; i < zones.length; i++) {
             int host = (first + i) % zones.length;
-            long cost = (long) neighbors(replicas, position, host) << Integer.SIZE | loads[host];
+            long rank =
+                    2L * neighbors(replicas, position, host) + (hosts.get(host).isUp() ? 0 : 1);
+            long cost = rank << Integer.SIZE | loads[host];
             if (cost < bestCost && admits(replicas, host, loads)) {
                 best = host;
                 bestCost = cost;

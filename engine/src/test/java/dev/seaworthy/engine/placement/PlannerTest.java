@@ -34,6 +34,7 @@ class PlannerTest {
                                     member(id),
                                     zones == 0 ? "" : "z" + zoneOf(id),
                                     id != drained,
+                                    true,
                                     id == drained,
                                     id == drained ? successor : 0))
                             .toList(),
@@ -166,6 +167,17 @@ class PlannerTest {
 
         assertEquals(
                 List.of(member(1), member(2), member(3)), plan.moves().get(0).to());
+    }
+
+    @Test
+    void newGroupAvoidsHostsThatAreDown() {
+        Topology topology = new Topology(
+                LongStream.rangeClosed(1, 4)
+                        .mapToObj(id -> new Topology.Host(member(id), "", true, id > 2, false, 0))
+                        .toList(),
+                UNLIMITED);
+
+        assertEquals(List.of(member(3), member(4)), topology.place(1, 2, new int[] {0, 0, 8, 9}));
     }
 
     @Test

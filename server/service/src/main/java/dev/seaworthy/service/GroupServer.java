@@ -142,7 +142,8 @@ public final class GroupServer implements AutoCloseable {
             events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
             host = startHost(wanted, identity);
             resources.add(host::stopNow);
-            addresses = new HostAddresses(host, settings.peers, settings.directory, threads.files());
+            addresses = new HostAddresses(
+                    host, settings.peerAddress(), settings.peers, settings.directory, threads.files());
             pages = metrics.pages(host);
             resources.add(pages::close);
             if (wanted.metrics.isPresent()) {

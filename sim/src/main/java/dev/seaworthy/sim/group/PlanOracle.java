@@ -37,6 +37,10 @@ public final class PlanOracle {
     private final GroupCatalog copy = new GroupCatalog(groupId -> {});
     private final Set<Member> drained = new TreeSet<>();
     private final Set<Member> replaced = new TreeSet<>();
+
+    /** The groups that any plan has begun to move, and those of the plan in progress. */
+    private final Set<Long> planned = new TreeSet<>();
+
     private final Set<Long> moving = new TreeSet<>();
 
     /** 0 unless an operator has begun a plan, and not cancelled it. */
@@ -75,6 +79,7 @@ public final class PlanOracle {
 
     void onRecovered() {
         copy.fence(List.of());
+        moving.clear();
     }
 
     void onExecuted(HostCommand command) {
@@ -89,6 +94,7 @@ public final class PlanOracle {
             drained.remove(undrain.host());
         } else if (command instanceof HostCommand.EndPlan end && end.version() == HostCommand.EndPlan.ANY_VERSION) {
             movesMax = 0;
+            moving.clear();
         }
         onBalanceChanged();
     }
@@ -99,6 +105,7 @@ public final class PlanOracle {
         List<Member> had = before.stream().filter(hosts::contains).toList();
         String story = "a plan moves g" + move.groupId() + " from " + EventEmitter.names(had) + " to "
                 + EventEmitter.names(move.hosts());
+        planned.add(move.groupId());
         if (movesMax == 0) {
             report("NOT_ASKED", story, " although it was cancelled");
         } else if (moving.add(move.groupId()) && moving.size() > movesMax) {
@@ -119,7 +126,8 @@ public final class PlanOracle {
     }
 
     void onMoveEnded(long groupId) {
-        if (moving.remove(groupId)) {
+        moving.remove(groupId);
+        if (planned.remove(groupId)) {
             onBalanceChanged();
         }
     }

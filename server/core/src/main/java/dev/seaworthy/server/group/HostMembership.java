@@ -109,7 +109,9 @@ public final class HostMembership {
                         "node " + nodeId + " is a host already: choose another id, or remove it if its disk is lost");
             } else if (existing.isPresent()) {
                 change(status, status.configuration(), done);
-            } else if (applicant == null || hasDisk(status, applicant.diskId())) {
+            } else if (applicant == null
+                    || hasDisk(status, applicant.diskId())
+                    || host.placement().table().hasRegistered(applicant.diskId())) {
                 done.accept(new GroupReply.Failed<>(
                         GroupReply.Failure.UNAVAILABLE,
                         "start the host " + address + " with join() and an empty directory: its request to join has not"

@@ -85,7 +85,7 @@ public final class PlanCalls {
      * Yields the moves for a goal, together with those of the plan in progress, and begins them unless it is a dry run.
      */
     public void plan(Request request, Consumer<GroupReply<MovePlan>> done) {
-        withRecords(done, hosts -> {
+        catalog.withHosts(done, hosts -> {
             HostTable.Drain drain = request.goal() == Goal.REBALANCE
                     ? null
                     : find(hosts, request.nodeId())
@@ -94,6 +94,14 @@ public final class PlanCalls {
             String objection = objectionTo(request, drain, hosts);
             if (objection != null) {
                 done.accept(refused(objection));
+                return;
+            }
+            // The first record rules out a rollback, so a dry run does without records where no host has a zone.
+            Optional<String> unknown = request.isDryRun()
+                    ? host.placement().whyZonesAreUnknown()
+                    : host.registry().requireRecords();
+            if (unknown.isPresent()) {
+                done.accept(new GroupReply.Failed<>(GroupReply.Failure.UNAVAILABLE, unknown.get()));
             } else if (host.placement().isBusy()) {
                 done.accept(new GroupReply.Failed<>(
                         GroupReply.Failure.OVERLOADED, "too many plans are being computed: try again"));
@@ -185,16 +193,6 @@ public final class PlanCalls {
                                             "only host " + nodeId + " can do this",
                                             nodeId)));
         }
-    }
-
-    private <T> void withRecords(Consumer<GroupReply<T>> done, Consumer<Configuration> call) {
-        catalog.withHosts(
-                done,
-                hosts -> host.registry()
-                        .requireRecords()
-                        .ifPresentOrElse(
-                                why -> done.accept(new GroupReply.Failed<>(GroupReply.Failure.UNAVAILABLE, why)),
-                                () -> call.accept(hosts)));
     }
 
     private <T> void submit(HostCommand command, T value, Consumer<GroupReply<T>> done) {

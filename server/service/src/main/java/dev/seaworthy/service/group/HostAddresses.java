@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where a host looks for the others: first where its configuration says, which may be a tunnel, and then where they
@@ -16,6 +18,9 @@ import java.util.concurrent.Executor;
  * thread.
  */
 public final class HostAddresses {
+    private static final Logger LOG = LoggerFactory.getLogger(HostAddresses.class);
+
+    private final Map<Long, HostPort> ignored = new TreeMap<>();
     private final RaftHost host;
     private final Map<Long, HostPort> configured;
     private final AddressFile file;
@@ -26,14 +31,30 @@ public final class HostAddresses {
     /** The newest that is to be written. */
     private volatile Map<Long, HostPort> toStore;
 
-    public HostAddresses(RaftHost host, Map<Long, HostPort> configured, Path directory, Executor files) {
+    /** @param own this host's address */
+    public HostAddresses(RaftHost host, HostPort own, Map<Long, HostPort> configured, Path directory, Executor files) {
         this.host = host;
         this.configured = configured;
         this.files = files;
         file = new AddressFile(directory);
         learned = file.read();
         hasFile = !learned.isEmpty();
+        if (!own.equals(learned.getOrDefault(host.self().nodeId(), own)) && own.port() != 0) {
+            learned.forEach(this::ignoreIfConfiguredElsewhere);
+        }
         publish();
+    }
+
+    /** The directory has another address than before, so it may be a copy, which must not reach the original hosts. */
+    private void ignoreIfConfiguredElsewhere(long nodeId, HostPort stored) {
+        if (nodeId != host.self().nodeId() && !stored.equals(configured.getOrDefault(nodeId, stored))) {
+            ignored.put(nodeId, stored);
+            LOG.warn(
+                    "this host's address has changed, so it looks for host {} at {}, and not at the stored {}",
+                    nodeId,
+                    configured.get(nodeId),
+                    stored);
+        }
     }
 
     /** Whether this release has created the directory, or the cluster has had records. Thread-safe. */
@@ -65,7 +86,11 @@ public final class HostAddresses {
         Map<Long, HostPort> first = new TreeMap<>(learned);
         first.putAll(configured);
         Map<Long, HostPort> second = new TreeMap<>(configured);
-        second.putAll(learned);
+        learned.forEach((nodeId, address) -> {
+            if (!address.equals(ignored.get(nodeId))) {
+                second.put(nodeId, address);
+            }
+        });
         host.addresses(first, second);
     }
 }
