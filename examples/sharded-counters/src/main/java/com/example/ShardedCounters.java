@@ -3,50 +3,40 @@ package com.example;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.RemoteGroup;
+import dev.seaworthy.client.Shards;
 import dev.seaworthy.typed.ServiceClient;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.LongStream;
 
 /** The client of the service: routes each key to its shard. Shard N is group N. */
 public final class ShardedCounters {
     /** Fixed for the life of the data. Choose more shards than hosts, and scale by moving shards. */
     static final int SHARDS = 16;
 
-    private final GroupClient client;
+    private final Shards shards;
 
     public ShardedCounters(GroupClient client) {
-        this.client = client;
+        shards = client.shards(SHARDS);
     }
 
     /** Creates the shards that do not exist yet, each on three hosts. */
     public void createShards() {
-        List<Long> hosts = client.hosts().join().stream().map(GroupClient.HostInfo::nodeId).toList();
-        List<Long> existing = client.groups(0, SHARDS).join().stream().map(GroupClient.GroupInfo::groupId).toList();
-        for (long shard = 1; shard <= SHARDS; shard++) {
-            List<Long> replicas = LongStream.range(shard, shard + Math.min(3, hosts.size()))
-                    .mapToObj(i -> hosts.get((int) (i % hosts.size())))
-                    .toList();
-            if (!existing.contains(shard)) {
-                client.createGroup(shard, replicas).join();
-            }
-        }
+        shards.createAll(3).join();
     }
 
     /** Adds 1, exactly once if the future succeeds, and yields the new value. */
     public CompletableFuture<Long> increment(String key) {
-        return ServiceClient.of(Counters.class, shardOf(key)).callAsync(shard -> shard.increment(key));
+        return ServiceClient.of(Counters.class, shards).callAsync(shard -> shard.increment(key));
     }
 
     /** Reads linearizably. */
     public CompletableFuture<Long> get(String key) {
-        return ServiceClient.of(Counters.class, shardOf(key)).callAsync(shard -> shard.get(key));
+        return ServiceClient.of(Counters.class, shards).callAsync(shard -> shard.get(key));
     }
 
     RemoteGroup shardOf(String key) {
-        return client.group(1 + Math.floorMod(key.hashCode(), SHARDS));
+        return shards.forKey(key);
     }
 
     public static void main(String[] args) {

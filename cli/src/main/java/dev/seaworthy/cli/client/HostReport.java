@@ -71,7 +71,7 @@ record HostReport(HostsResponse response) {
                     orDash(host.getPeerAddress()),
                     orDash(host.getClientAddress())));
         }
-        json.put("criticalZone", response.getCriticalZone());
+        json.put("criticalZone", response.getCriticalZone().isEmpty() ? null : response.getCriticalZone());
         if (!response.getCriticalZone().isEmpty()) {
             lines.add("Without zone " + response.getCriticalZone()
                     + ", the catalog has no majority: give it voters in three zones.");

@@ -99,7 +99,7 @@ class MixedReleasesTest {
             ServiceClient<Bookings> client = cluster.client(Bookings.class);
             List<Booking> rows;
             try (BookingLoad load = new BookingLoad(client)) {
-                upgradeAndRollBack(cluster, load);
+                upgradeAndRollBack(cluster, load, kind.isHost());
                 switchToOutcomes(cluster, load, next);
                 rows = load.finish();
             }
@@ -128,7 +128,13 @@ class MixedReleasesTest {
             cluster.awaitHealth();
             assertRows(rows, cluster, client, IDS);
 
-            if (!kind.isHost()) {
+            if (kind.isHost()) {
+                Shell.run("host", "rebalance", cluster.endpointsOption()).expect(ExitCode.CLEAN);
+                String hosts =
+                        Shell.run("host", "list", cluster.endpointsOption()).out();
+                IDS.forEach(id ->
+                        assertTrue(hosts.contains(cluster.clientAddress(id).toString()), hosts));
+            } else {
                 assertBackupRestores(rows, cluster, kind);
                 Shell.run("member", "add", "--peer=" + cluster.peerAddress(4), cluster.endpointsOption())
                         .expect(ExitCode.CLEAN);
@@ -139,7 +145,8 @@ class MixedReleasesTest {
         }
     }
 
-    private static void upgradeAndRollBack(ServiceProcesses cluster, BookingLoad load) throws Exception {
+    private static void upgradeAndRollBack(ServiceProcesses cluster, BookingLoad load, boolean ofHosts)
+            throws Exception {
         Code current = Code.current(Bookings.Rules.class);
         load.awaitProgress();
         assertEquals(List.of(), cluster.status().json().findValuesAsText("serviceLog"));
@@ -148,8 +155,16 @@ class MixedReleasesTest {
             load.awaitProgress();
             awaitServiceLog(cluster, "commands", id);
         }
+        if (ofHosts) {
+            Shell.run("host", "rebalance", "--dry-run", cluster.endpointsOption())
+                    .expect(ExitCode.CLEAN);
+        }
         cluster.deploy(2, current.withClassPath(classPath("0.5.0")));
         load.awaitProgress();
+        if (ofHosts) {
+            Shell.Outcome refused = Shell.run("host", "rebalance", "--timeout=3s", cluster.endpointsOption());
+            assertTrue(refused.code() != ExitCode.CLEAN && refused.err().contains("0.6.0"), refused.err());
+        }
         awaitServiceLog(cluster, "commands", 2);
         cluster.deploy(2, current);
     }
