@@ -65,9 +65,9 @@ public final class SnapshotCommand implements Runnable {
     @Command(
             name = "take",
             mixinStandardHelpOptions = true,
-            description =
-                    "Let every member at --endpoints, or every replica of --group, one after another, take a snapshot on its own disk and "
-                            + "compact its log. After a restart, it applies no write again that was acknowledged so far.")
+            description = "Let every member at --endpoints, or every replica of --group, take a snapshot on its own "
+                    + "disk and compact its log, one after another. After a restart, it applies no write again that "
+                    + "was acknowledged so far.")
     int take(@Mixin GroupOption group, @Mixin ClientOptions options) {
         PrintWriter out = spec.commandLine().getOut();
         ObjectNode all = Json.object();

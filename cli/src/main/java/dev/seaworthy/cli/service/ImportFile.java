@@ -56,7 +56,8 @@ final class ImportFile implements AutoCloseable {
                             ? "this is not UTF-8: save the file in that encoding"
                             : "this is not valid JSON: "
                                     + cause.replaceFirst(
-                                            "(?s) ?\\(?(start marker|for \\w+ starting) at .*|: enable `.*| \\(not recognized as one.*",
+                                            "(?s) ?\\(?(start marker|for \\w+ starting) at .*|: enable `.*"
+                                                    + "| \\(not recognized as one.*",
                                             ""));
         } catch (LimitExceededException e) {
             throw badLine(line, e.getMessage());

@@ -77,10 +77,7 @@ class GroupOperatorTest {
                 .expect(ExitCode.BAD_INPUT)
                 .err()
                 .contains("node 3 has no replica of group 7: choose one of [1, 2]"));
-        assertTrue(runAt(third, "snapshot take --group 7")
-                .expect(ExitCode.BAD_INPUT)
-                .err()
-                .contains("no snapshot was taken"));
+        assertTrue(runAt(third, "snapshot take --group 7").expect(0).out().contains("node 2 has a snapshot"));
         assertTrue(run("get key").expect(ExitCode.BAD_INPUT).err().startsWith("seaworthy get: this is a GroupServer"));
     }
 

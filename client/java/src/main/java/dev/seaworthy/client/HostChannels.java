@@ -5,6 +5,8 @@ import dev.seaworthy.etcd.groups.HostsRequest;
 import dev.seaworthy.etcd.groups.HostsResponse;
 import dev.seaworthy.retry.HostAddressBook;
 import io.grpc.ManagedChannel;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -150,7 +152,7 @@ public final class HostChannels {
         List<HostAddressBook.Host> hosts = response.getHostsList().stream()
                 .map(it -> new HostAddressBook.Host(
                         it.getNode(),
-                        ConnectOptions.isAddress(it.getClientAddress()) ? it.getClientAddress() : "",
+                        isUsable(it.getClientAddress()) ? it.getClientAddress() : "",
                         it.getVoter(),
                         it.getReachable()))
                 .toList();
@@ -160,6 +162,15 @@ public final class HostChannels {
             waiting.forEach(it -> it.complete(inUse));
             waiting.clear();
             setAlarm();
+        }
+    }
+
+    /** gRPC refuses to create a channel to some names, such as those with an underscore. */
+    private static boolean isUsable(String address) {
+        try {
+            return ConnectOptions.isAddress(address) && new URI("//" + address).getHost() != null;
+        } catch (URISyntaxException malformed) {
+            return false;
         }
     }
 
