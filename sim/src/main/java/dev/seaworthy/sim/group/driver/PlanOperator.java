@@ -64,14 +64,22 @@ final class PlanOperator {
     private void act() {
         SimHost host = cluster.host(1 + draws.below(cluster.hosts.size()));
         switch (draws.below(10)) {
-            case 0, 1, 2 -> plan(Goal.REBALANCE, 0, outcome -> {});
-            case 3, 4 -> plan(Goal.DRAIN, host.id, outcome -> {});
+            case 0, 1, 2 -> plan(Goal.REBALANCE, 0, this::followUp);
+            case 3, 4, 6 -> plan(Goal.DRAIN, host.id, this::followUp);
             case 5 -> replace(host, outcome -> {});
-            case 6 ->
-                call("a cancellation", (port, done) -> port.core().plans().cancel(ignoringValue(done)), outcome -> {});
             case 7 -> undrain(host.id, () -> {});
             case 8 -> yieldLeaderships(host);
             default -> loseZoneOf(host);
+        }
+    }
+
+    /** Plans are short, so a call at a random time would rarely meet one. */
+    private void followUp(RequestOutcome begun) {
+        int choice = world.now() < world.scenario().healNanos() ? draws.below(3) : 0;
+        if (choice == 1) {
+            call("a cancellation", (port, done) -> port.core().plans().cancel(ignoringValue(done)), outcome -> {});
+        } else if (choice == 2) {
+            plan(Goal.REBALANCE, 0, outcome -> {});
         }
     }
 
