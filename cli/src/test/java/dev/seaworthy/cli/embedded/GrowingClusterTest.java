@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 class GrowingClusterTest {
-    private static final int GROUPS = 1_000;
+    /** A multiple of 4. A thousand take about a minute. */
+    private static final int GROUPS = Integer.getInteger("seaworthy.growingGroups", 100);
+
+    private static final int SHARE = GROUPS / 4 * 3;
     private static final int WRITERS = 4;
 
     @TempDir
@@ -87,12 +90,12 @@ class GrowingClusterTest {
             try {
                 start(4, 2, 4);
                 run("add", "4", "--peer", peerAddress(4));
-                assertEquals(750, run("rebalance").get("moves").asInt());
+                assertEquals(SHARE, run("rebalance").get("moves").asInt());
                 processes.get(1).destroyForcibly().waitFor();
                 start(5, 3, 5);
                 run("add", "5", "--peer", peerAddress(5));
                 assertEquals(
-                        750, run("replace", "1", "--with", "5").get("moves").asInt());
+                        SHARE, run("replace", "1", "--with", "5").get("moves").asInt());
             } finally {
                 isLoaded.set(false);
             }
@@ -106,7 +109,7 @@ class GrowingClusterTest {
             }
             JsonNode hosts = run("list");
             assertEquals(List.of("2", "3", "4", "5"), hosts.findValuesAsText("node"));
-            assertEquals(Collections.nCopies(4, "750"), hosts.findValuesAsText("replicas"));
+            assertEquals(Collections.nCopies(4, Integer.toString(SHARE)), hosts.findValuesAsText("replicas"));
         }
     }
 
