@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides at which addresses a client calls the hosts of a cluster, and when it asks them for their list. Each address
@@ -23,8 +22,8 @@ public final class HostAddressBook {
     /** How many of the listed hosts a refresh asks. They take turns. */
     private static final int ASKED_MAX = 3;
 
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final long PAUSE_NANOS_MIN = 250_000_000L;
+    private static final long PAUSE_NANOS_MAX = 30_000_000_000L;
 
     /**
      * A host in the list of another.

@@ -1,13 +1,11 @@
 package dev.seaworthy.engine.group;
 
-import java.util.concurrent.TimeUnit;
-
 /**
  * The average rate of requests in the current window of 10 seconds and the one before. It needs no timer, because the
  * time of each call shows which windows have ended. Not thread safe.
  */
 final class RequestRate {
-    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long WINDOW_NANOS = 10_000_000_000L;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private long window;
