@@ -40,6 +40,9 @@ final class VersionNegotiator implements ReplicaExtension {
     /** The term in which a member has ruled that switch out. */
     private long declinedTerm;
 
+    /** The term in which that switch was decided, but did not fit into the log; 0 if it is not to be repeated. */
+    private long refusedTerm;
+
     VersionNegotiator(HostedApplication application, CommandPrefix prefix) {
         this.application = application;
         this.prefix = prefix;
@@ -79,6 +82,12 @@ final class VersionNegotiator implements ReplicaExtension {
     @Override
     public void afterRun() {
         if (host.now() < nextDeadlineNanos()) {
+            return;
+        }
+        if (refusedTerm == host.core().term() && isCommandWaiting()) {
+            refusedTerm = 0;
+            nextRequestNanos = nextRoundNanos;
+            enableOutcomes(application.view().version());
             return;
         }
         if (host.now() >= nextRoundNanos) {
@@ -160,6 +169,10 @@ final class VersionNegotiator implements ReplicaExtension {
             if (outcome instanceof ProposalOutcome.Committed
                     && version > application.view().version()) {
                 upgradeTo(version);
+            } else if (outcome instanceof ProposalOutcome.Refused && isCommandWaiting()) {
+                // The command must not wait for another round, which a member that has failed since would prolong.
+                refusedTerm = host.core().term();
+                nextRequestNanos = host.now() + host.limits().heartbeatNanos();
             }
         });
     }

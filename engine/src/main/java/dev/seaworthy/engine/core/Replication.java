@@ -98,6 +98,7 @@ final class Replication {
             Progress peer = leader.peers().get(i);
             if (heartbeat) {
                 peer.retry();
+                snapshots.renewIfSilent(peer);
             }
             flushTo(leader, peer, toAll, commitDue);
             needsNotification |= peer.commitIndexSent() < state.commitIndex;

@@ -9,6 +9,9 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
  * <p>A snapshot is kept as long as the durable beginning of the log depends on it, or it is being sent to a member.
  */
 final class Snapshots {
+    /** A transfer continues where it was after an interruption of up to so many election timeouts. */
+    private static final int SILENT_TIMEOUTS_MAX = 10;
+
     private final CoreState state;
     private final Transitions transitions;
     private final Commitment commitment;
@@ -46,6 +49,15 @@ final class Snapshots {
     void begin(Progress peer) {
         if (state.bothHave(peer.member(), Capabilities.SNAPSHOT)) {
             peer.beginSnapshot(state.snapshot);
+        }
+    }
+
+    /** Offers the newest snapshot instead, so that a member that is down does not keep an old one on this disk. */
+    void renewIfSilent(Progress peer) {
+        if (peer.isInstalling()
+                && state.nowNanos - peer.contactNanos() > SILENT_TIMEOUTS_MAX * state.limits().electionTimeoutMaxNanos()
+                && !peer.snapshot().equals(state.snapshot)) {
+            begin(peer);
         }
     }
 

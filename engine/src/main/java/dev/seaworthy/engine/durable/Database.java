@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.durable;
 
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
@@ -41,6 +42,10 @@ public final class Database {
 
     private OptionalLong state = OptionalLong.empty();
     private volatile long visibleIndex;
+
+    /** Null unless a commit has met damage, after which nobody knows what queries see. */
+    private volatile Exception commitDamage;
+
 
     private Database(DurableStateMachine machine, ApplicationLimits applicationLimits, DurableLimits limits) {
         this.machine = machine;
@@ -213,7 +218,12 @@ public final class Database {
         }
         CommitRecord record = new CommitRecord(slot, previousIndex, body.toByteArray());
         visibleIndex = lastCommand();
-        machine.commit(slot, record.encode());
+        try {
+            machine.commit(slot, record.encode());
+        } catch (Exception e) {
+            commitDamage = DataCorruption.in(e).isPresent() ? e : null;
+            throw e;
+        }
         count(record);
         // Later deltas may never reach these slots, which can hold 64 MiB.
         for (; slot == 0 && lastSlotOfParts > 0; lastSlotOfParts--) {
@@ -238,8 +248,11 @@ public final class Database {
         return state;
     }
 
-    /** No query that has ended has seen a command after this index. */
-    long visibleIndex() {
+    /** No query that has ended has seen a command after this index. Throws the damage that a commit has met. */
+    long visibleIndex() throws Exception {
+        if (commitDamage != null) {
+            throw commitDamage;
+        }
         return visibleIndex;
     }
 

@@ -31,7 +31,7 @@ record DatabaseQueries(
     }
 
     @Override
-    public long visibleIndex() {
+    public long visibleIndex() throws Exception {
         return database.get().visibleIndex();
     }
 

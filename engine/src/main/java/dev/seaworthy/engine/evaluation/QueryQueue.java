@@ -34,7 +34,7 @@ public final class QueryQueue {
         }
 
         /** No query that has ended has seen a command after this index, or 0 if it sees the replica's state. */
-        default long visibleIndex() {
+        default long visibleIndex() throws Exception {
             return 0;
         }
 
