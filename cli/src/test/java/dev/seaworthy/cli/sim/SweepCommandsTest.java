@@ -105,6 +105,7 @@ class SweepCommandsTest {
                 "group-restore:57:wrong-write:0",
                 "member-repair:1503",
                 "member-repair:3129",
+                "host-repair:29500834",
                 "host-repair:76:no-space:123"
             })
     void stepPasses(String step) {

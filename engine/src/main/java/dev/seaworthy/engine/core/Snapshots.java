@@ -55,7 +55,8 @@ final class Snapshots {
     /** Offers the newest snapshot instead, so that a member that is down does not keep an old one on this disk. */
     void renewIfSilent(Progress peer) {
         if (peer.isInstalling()
-                && state.nowNanos - peer.contactNanos() > SILENT_TIMEOUTS_MAX * state.limits().electionTimeoutMaxNanos()
+                && state.nowNanos - peer.contactNanos()
+                        > SILENT_TIMEOUTS_MAX * state.limits().electionTimeoutMaxNanos()
                 && !peer.snapshot().equals(state.snapshot)) {
             begin(peer);
         }

@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.durable;
 
-import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
@@ -8,6 +7,7 @@ import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -45,7 +45,6 @@ public final class Database {
 
     /** Null unless a commit has met damage, after which nobody knows what queries see. */
     private volatile Exception commitDamage;
-
 
     private Database(DurableStateMachine machine, ApplicationLimits applicationLimits, DurableLimits limits) {
         this.machine = machine;

@@ -89,8 +89,19 @@ public final class DivergenceOracle {
 
     /** Whether a replica has a wrong state that no snapshot corrects, so that the digests need not agree. */
     public boolean hasLastingDifference() {
-        return current.values().stream()
-                .anyMatch(it -> it.index > 0 && it.kind == Divergence.Kind.STATE && !it.isOfReplay);
+        return current.values().stream().anyMatch(Source::differsForGood);
+    }
+
+    /** The voters with such a state if they leave no majority, which a learner could agree with; otherwise empty. */
+    public List<Member> votersAgainstMajority() {
+        List<Member> voters = model.replicas.oracles().committedConfiguration().voters();
+        List<Member> differing = voters.stream()
+                .filter(it -> current.containsKey((int) it.nodeId())
+                        && current.get((int) it.nodeId()).differsForGood())
+                .toList();
+        boolean isReported =
+                reported.stream().anyMatch(it -> it.isOfState() && it.verdict() == Divergence.Verdict.NO_MAJORITY);
+        return isReported && 2 * differing.size() >= voters.size() ? differing : List.of();
     }
 
     /** Returns the source for a replica that starts. */
@@ -311,6 +322,10 @@ public final class DivergenceOracle {
             this.node = node;
             this.real = real;
             this.policy = policy;
+        }
+
+        boolean differsForGood() {
+            return index > 0 && kind == Divergence.Kind.STATE && !isOfReplay;
         }
 
         @Override

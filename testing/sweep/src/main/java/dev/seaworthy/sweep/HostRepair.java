@@ -161,9 +161,14 @@ final class HostRepair implements Trial {
                 .map(Member::nodeId)
                 .filter(lost::contains)
                 .toList();
-        assertEquals(
-                Optional.empty(),
-                operator.run(files, () -> new CatalogRecover(operator, stopped, stillListed).run(cluster.endpoints())));
+        Optional<Remedy> remedy =
+                operator.run(files, () -> new CatalogRecover(operator, stopped, stillListed).run(cluster.endpoints()));
+        if (remedy.isPresent()) {
+            // It has met a damaged block, and advises to start the host and to repeat. The next round does both.
+            assertTrue(nodeId == 1 && !damage.isNone(), () -> "an intact log was called damaged");
+            assertEquals(new Remedy.SaveAndRestore(stopped.data(), true), remedy.get());
+            return;
+        }
         cluster.start(nodeId, stopped.data());
         cluster.settle();
     }

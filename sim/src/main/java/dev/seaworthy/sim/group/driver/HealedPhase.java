@@ -1,8 +1,10 @@
 package dev.seaworthy.sim.group.driver;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.group.GroupGhost;
 import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.RemovedHostOracle;
+import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.group.driver.ConvergenceOracle.Defect;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
@@ -46,9 +48,25 @@ final class HealedPhase {
     void inspect() {
 
         new RemovedHostOracle(world, cluster).checkRemovalRule();
+        if (world.now() >= world.scenario().healNanos()) {
+            cluster.liveGroups().toList().forEach(this::restartDifferingVoters);
+        }
         boolean hasEndedPlans = steps.plans.inspect();
         repaired = operator.inspect() && hasEndedPlans;
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
+    }
+
+    /** No learner is promoted while the voters disagree. Only their digests are wrong, so a restart corrects that. */
+    private void restartDifferingVoters(GroupGhost group) {
+        if (group.placement() != null && group.placement().moving()) {
+            for (Member voter : group.service.model.divergences().votersAgainstMajority()) {
+                SimHost host = cluster.host(voter.nodeId());
+                if (host.process != null && group.running(voter) != null) {
+                    host.crash();
+                    host.startAfter(0);
+                }
+            }
+        }
     }
 
     void onHealed() {
