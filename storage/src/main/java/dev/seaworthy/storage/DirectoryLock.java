@@ -2,10 +2,14 @@ package dev.seaworthy.storage;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,9 +23,10 @@ public final class DirectoryLock implements AutoCloseable {
 
     /**
      * The directories that this process has locked. Operating system locks belong to the process, and closing any
-     * channel of the lock file releases them, so a locked file must not even be opened again.
+     * channel of the lock file releases them, so a locked file must not even be opened again. The keys are weak,
+     * because a simulated process ends without closing its locks.
      */
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    private static final Map<FileSystem, Set<String>> HELD = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Path directory;
     private final Path held;
@@ -64,7 +69,7 @@ public final class DirectoryLock implements AutoCloseable {
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be locked", e);
         }
-        if (!HELD.add(held)) {
+        if (!heldBeside(held).add(held.toString())) {
             throw inUse(directory, "this process already");
         }
         FileChannel channel = null;
@@ -82,9 +87,13 @@ public final class DirectoryLock implements AutoCloseable {
         } finally {
             if (!locked) {
                 close(channel);
-                HELD.remove(held);
+                heldBeside(held).remove(held.toString());
             }
         }
+    }
+
+    private static Set<String> heldBeside(Path directory) {
+        return HELD.computeIfAbsent(directory.getFileSystem(), any -> ConcurrentHashMap.newKeySet());
     }
 
     /** Returns another instance for this open lock, which is released when both are closed. */
@@ -103,7 +112,7 @@ public final class DirectoryLock implements AutoCloseable {
     public void close() {
         if (!closed.getAndSet(true) && holders.decrementAndGet() == 0) {
             close(channel);
-            HELD.remove(held);
+            heldBeside(held).remove(held.toString());
         }
     }
 

@@ -107,8 +107,8 @@ public final class GroupServiceOracle implements ReplicaSet {
                 || group.oracles.leader() == 0
                 || catalog.excuse(group.oracles.leader(), world.now()) != null) {
             return "the group or the catalog does not serve";
-        } else if (!model.divergences().votersAgainstMajority().isEmpty()) {
-            return "no majority of the voters has one state";
+        } else if (model.divergences().allVotersDiffer()) {
+            return "every voter has a wrong state";
         }
         return group.placement().target().stream()
                         .allMatch(it -> catalog.excuse((int) it.nodeId(), world.now()) == null

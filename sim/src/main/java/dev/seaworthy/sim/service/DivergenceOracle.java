@@ -92,16 +92,12 @@ public final class DivergenceOracle {
         return current.values().stream().anyMatch(Source::differsForGood);
     }
 
-    /** The voters with such a state if they leave no majority, which a learner could agree with; otherwise empty. */
-    public List<Member> votersAgainstMajority() {
-        List<Member> voters = model.replicas.oracles().committedConfiguration().voters();
-        List<Member> differing = voters.stream()
-                .filter(it -> current.containsKey((int) it.nodeId())
-                        && current.get((int) it.nodeId()).differsForGood())
-                .toList();
-        boolean isReported =
-                reported.stream().anyMatch(it -> it.isOfState() && it.verdict() == Divergence.Verdict.NO_MAJORITY);
-        return isReported && 2 * differing.size() >= voters.size() ? differing : List.of();
+    /** Whether that holds for all voters, so that a learner can agree with none. */
+    public boolean allVotersDiffer() {
+        return reported.stream().anyMatch(it -> it.isOfState() && it.verdict() == Divergence.Verdict.NO_MAJORITY)
+                && model.replicas.oracles().committedConfiguration().voters().stream()
+                        .map(it -> current.get((int) it.nodeId()))
+                        .allMatch(it -> it != null && it.differsForGood());
     }
 
     /** Returns the source for a replica that starts. */

@@ -56,10 +56,12 @@ final class HealedPhase {
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }
 
-    /** No learner is promoted while the voters disagree. Only their digests are wrong, so a restart corrects that. */
+    /** No learner is promoted while all voters differ. Only their digests are wrong, so a restart corrects that. */
     private void restartDifferingVoters(GroupGhost group) {
-        if (group.placement() != null && group.placement().moving()) {
-            for (Member voter : group.service.model.divergences().votersAgainstMajority()) {
+        if (group.placement() != null
+                && group.placement().moving()
+                && group.service.model.divergences().allVotersDiffer()) {
+            for (Member voter : group.oracles.committedConfiguration().voters()) {
                 SimHost host = cluster.host(voter.nodeId());
                 if (host.process != null && group.running(voter) != null) {
                     host.crash();
