@@ -2,6 +2,7 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.Encodable;
@@ -101,7 +102,13 @@ final class DurableExtension implements ExternalState {
         if (!prefix.matches(query)) {
             return false;
         }
-        scheduler.queries().add(prefix.remove(query), listener);
+        if (host.core().lastEntry().index() == 0 && batches.lastCommand() > 0) {
+            // An abandoned restore may have left this database, which is then no state of the group.
+            listener.onOutcome(
+                    new ReadOutcome.Failed(Reason.NO_LEADER, host.core().leaderId()));
+        } else {
+            scheduler.queries().add(prefix.remove(query), listener);
+        }
         return true;
     }
 

@@ -75,7 +75,9 @@ public record StateDescription(String text, byte[] content) {
             to++;
         }
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
-        if ((to > at || at == bytes.length) && text.indexOf(NO_CHARACTER) < 0) {
+        // A byte or two of a number can be characters by chance.
+        boolean isWord = to - from >= Math.min(WORD_MIN, bytes.length);
+        if (isWord && (to > at || at == bytes.length) && text.indexOf(NO_CHARACTER) < 0) {
             return '"' + text + '"';
         }
         int first = Math.max(0, at - BYTES_BEFORE);
