@@ -31,7 +31,12 @@ public final class HostRegistry {
      * @param isReachable whether this host hears from it, or is that host
      */
     public record Host(
-            Member member, boolean isVoter, HostRecord record, boolean isReachable, boolean isDrained, int replicas) {}
+            Member member, boolean isVoter, HostRecord record, boolean isReachable, boolean isDrained, int replicas) {
+        /** Whether its zone is known. */
+        public boolean isRegistered() {
+            return record != null && record.isRegistered();
+        }
+    }
 
     private final HostContext host;
     private final GroupCatalog catalog;
@@ -123,8 +128,7 @@ public final class HostRegistry {
         initiates |= whyUnsupported().isEmpty();
         return whyUnsupported()
                 .or(() -> hosts().stream()
-                        .filter(it -> it.isReachable()
-                                && (it.record() == null || !it.record().isRegistered()))
+                        .filter(it -> it.isReachable() && !it.isRegistered())
                         .map(it -> "host " + it.member().nodeId() + " has not registered its zone yet: try again")
                         .findFirst());
     }
@@ -204,8 +208,7 @@ public final class HostRegistry {
         for (Host it : hosts()) {
             HostTable.Drain drain =
                     added != null && added.host().equals(it.member()) ? added : table.drainOf(it.member());
-            boolean isKnown =
-                    table.version() == 0 || it.record() != null && it.record().isRegistered();
+            boolean isKnown = table.version() == 0 || it.isRegistered();
             all.add(new Topology.Host(
                     it.member(),
                     table.zoneOf(it.member()),

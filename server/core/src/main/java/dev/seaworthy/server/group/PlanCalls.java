@@ -100,6 +100,7 @@ public final class PlanCalls {
             Optional<String> unknown = request.isDryRun()
                     ? host.placement().whyZonesAreUnknown()
                     : host.registry().requireRecords();
+            unknown = unknown.or(() -> whoHasNotRegistered(drain));
             if (unknown.isPresent()) {
                 done.accept(new GroupReply.Failed<>(GroupReply.Failure.UNAVAILABLE, unknown.get()));
             } else if (host.placement().isBusy()) {
@@ -109,6 +110,15 @@ public final class PlanCalls {
                 host.placement().preview(drain, drain == null, plan -> onPlanned(request, drain, plan, done));
             }
         });
+    }
+
+    /** A plan would leave out a host that has just been added, and that this one has not heard from yet. */
+    private Optional<String> whoHasNotRegistered(HostTable.Drain drain) {
+        return host.registry().hosts().stream()
+                .filter(it -> host.placement().table().version() > 0 && !it.isRegistered() && !it.isDrained())
+                .filter(it -> drain == null || !it.member().equals(drain.host()))
+                .map(it -> "host " + it.member().nodeId() + " has not registered its zone yet: start it, or remove it")
+                .findFirst();
     }
 
     private String objectionTo(Request request, HostTable.Drain drain, Configuration hosts) {
