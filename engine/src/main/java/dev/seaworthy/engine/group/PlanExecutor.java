@@ -135,12 +135,11 @@ final class PlanExecutor {
     private void finish(MovePlan plan) {
         for (MovePlan.Load load : plan.loads()) {
             HostTable.Drain drain = catalog.hosts().drainOf(load.host());
-            if (drain == null || load.after() > 0) {
-                continue;
-            } else if (catalog.replicasOn(load.host()) > 0) {
+            boolean isEmptied = drain != null && load.after() == 0;
+            if (isEmptied && catalog.replicasOn(load.host()) > 0) {
                 // The move of an operator has yet to retire them.
                 return;
-            } else if (drain.removes()) {
+            } else if (isEmptied && drain.removes()) {
                 remove(load.host());
                 return;
             }
