@@ -127,8 +127,7 @@ public final class HostProcess implements HostObserver {
                 digests,
                 new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
         if (cluster.plans.isEnabled() && !machine.runsOldRelease) {
-            // A new address at every other start.
-            String clients = "n" + machine.id + ":" + number / 2;
+            String clients = clientAddress();
             host.registry()
                     .describe(
                             new HostRecord(
@@ -328,6 +327,11 @@ public final class HostProcess implements HostObserver {
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }
+    }
+
+    /** A new one at every other start. */
+    public String clientAddress() {
+        return "n" + machine.id + ":" + number / 2;
     }
 
     @Override

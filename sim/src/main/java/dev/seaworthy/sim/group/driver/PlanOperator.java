@@ -13,6 +13,7 @@ import dev.seaworthy.sim.group.HostProcess;
 import dev.seaworthy.sim.group.PlanOracle;
 import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.group.served.HostCall;
+import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -35,6 +36,7 @@ final class PlanOperator {
     private final HostCluster cluster;
     private final GroupOperator operator;
     private final DrawSequence draws;
+    private final DiscoveryOracle discovery;
     private int pending;
 
     /** Until then, a request with an unknown outcome may be executed. */
@@ -45,10 +47,14 @@ final class PlanOperator {
         this.operator = operator;
         world = cluster.world;
         draws = world.draws(RandomStream.OPERATOR, 3, 0);
+        discovery = new DiscoveryOracle(cluster);
     }
 
     void start() {
         long healNanos = world.scenario().healNanos();
+        if (cluster.plans.isEnabled()) {
+            discovery.run();
+        }
         long atNanos = 0;
         for (int left = cluster.plans.isEnabled() ? 2 + draws.below(5) : 0; left > 0; left--) {
             // Often while the plan before is in progress.
@@ -208,12 +214,27 @@ final class PlanOperator {
     }
 
     private void rebalance(Consumer<Runnable> awaitRest, Runnable then) {
+        int any = (int) cluster.catalogGroup
+                .oracles
+                .committedConfiguration()
+                .voters()
+                .get(0)
+                .nodeId();
+        new InvalidCalls(cluster.clients).makeAboutPlans(any);
+        PlanCalls.Request dryRun = new PlanCalls.Request(Goal.REPLACE, any, 0, 1, true);
+        call(dryRun.toString(), (port, done) -> port.core().plans().plan(dryRun, ignoringValue(done)), outcome -> {});
+        call("the hosts", (port, done) -> port.core().plans().layout(false, ignoringValue(done)), outcome -> {});
+        call(
+                "the leaderships of n" + any,
+                (port, done) -> port.core().plans().yieldLeaderships(any, false, ignoringValue(done)),
+                outcome -> {});
         plan(
                 Goal.REBALANCE,
                 0,
                 outcome -> awaitRest.accept(() -> {
                     if (outcome instanceof RequestOutcome.Returned) {
                         cluster.plans.checkBalanced();
+                        discovery.checkAtRest();
                     }
                     then.run();
                 }));

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.engine.placement.MovePlan;
 import dev.seaworthy.server.api.ApplicationRequest.Query;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
@@ -11,6 +12,8 @@ import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.HostMembership.Applicant;
+import dev.seaworthy.server.group.PlanCalls;
+import dev.seaworthy.server.group.PlanCalls.Goal;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,8 @@ public record InvalidCalls(ClientNetwork network) {
 
     /** No group, node, session or version has this number. */
     private static final int UNUSED = 1_000_000;
+
+    private static final String NO_HOST = "is not a host";
 
     /** More than a host remembers. */
     private static final int STRANGERS = 70;
@@ -69,6 +74,43 @@ public record InvalidCalls(ClientNetwork network) {
     /** Makes one call that concerns the hosts. */
     public void makeAboutHosts(int via, DrawSequence draws) {
         new OperatorCalls(network).repeatable(via, draws.oneOf(ofHosts()));
+    }
+
+    /** Makes all calls that concern plans and placement. */
+    public void makeAboutPlans(int via) {
+        List.of(
+                        plan("a plan without moves", "can move at a time", Goal.REBALANCE, 0, 0, 0),
+                        plan("a plan without a limit", "can move at a time", Goal.REBALANCE, 0, 0, UNUSED),
+                        plan("a drain of no host", NO_HOST, Goal.DRAIN, UNUSED, 0, 1),
+                        plan("a replacement by no host", NO_HOST + "|only voter", Goal.REPLACE, via, UNUSED, 1),
+                        this.<Void>invalid(
+                                CATALOG,
+                                "the end of no host's drain",
+                                NO_HOST,
+                                (port, done) -> port.core().plans().undrain(UNUSED, done)),
+                        this.<List<Long>>invalid(
+                                CATALOG,
+                                "the leaderships of no host",
+                                NO_HOST,
+                                (port, done) -> port.core().plans().yieldLeaderships(UNUSED, true, done)),
+                        placement(CATALOG, 1),
+                        placement(UNUSED, 0),
+                        placement(UNUSED, UNUSED))
+                .forEach(call -> new OperatorCalls(network).repeatable(via, call));
+    }
+
+    private HostCall<?> plan(String name, String refusal, Goal goal, long nodeId, long successorId, int movesMax) {
+        PlanCalls.Request request = new PlanCalls.Request(goal, nodeId, successorId, movesMax, false);
+        return this.<MovePlan>invalid(
+                CATALOG, name, refusal, (port, done) -> port.core().plans().plan(request, done));
+    }
+
+    private HostCall<?> placement(long groupId, int replicas) {
+        return this.<List<Long>>invalid(
+                CATALOG,
+                "a group " + groupId + " with " + replicas + " replicas",
+                "at least 1",
+                (port, done) -> port.core().catalog().create(groupId, replicas, done));
     }
 
     private List<HostCall<?>> ofCatalog(long groupId, long node) {
