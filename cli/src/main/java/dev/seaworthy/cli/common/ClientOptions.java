@@ -190,6 +190,9 @@ public final class ClientOptions {
 
     /** The remedy for a failure with this message, as the end of its line; empty if there is none. */
     public static String hint(String message) {
+        if (message.contains("this method of the service is not there")) {
+            return ": the server may run an earlier release; upgrade it";
+        }
         return message.contains(LoginInterceptor.USER_EMPTY.getDescription())
                 ? ": the cluster wants users to log in; set SEAWORTHY_USER=NAME:PASSWORD"
                 : "";

@@ -30,7 +30,7 @@ final class UserRepository {
         Files.copy(root.resolve("build/bom/pom.xml"), file(group, "seaworthy-bom", version, "pom"), REPLACE);
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             Path path = Path.of(entry);
-            if (!path.startsWith(root) || path.endsWith("test-classes")) {
+            if (!path.startsWith(root) || entry.matches(".*(test-classes|-tests\\.jar)")) {
                 continue;
             }
             Path module = path.getParent().getParent();

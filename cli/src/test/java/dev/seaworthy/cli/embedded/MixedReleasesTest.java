@@ -163,7 +163,7 @@ class MixedReleasesTest {
         load.awaitProgress();
         if (ofHosts) {
             Shell.Outcome refused = Shell.run("host", "rebalance", "--timeout=3s", cluster.endpointsOption());
-            assertTrue(refused.code() != ExitCode.CLEAN && refused.err().contains("0.6.0"), refused.err());
+            assertTrue(refused.code() != ExitCode.CLEAN && refused.err().contains("upgrade it"), refused.err());
         }
         awaitServiceLog(cluster, "commands", 2);
         cluster.deploy(2, current);

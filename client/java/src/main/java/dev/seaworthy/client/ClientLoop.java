@@ -179,7 +179,7 @@ public final class ClientLoop {
     }
 
     private void followHosts() {
-        if (hosts != null && hosts.view() != members) {
+        if (hosts != null && !hosts.view().equals(members)) {
             members = hosts.view();
             core.onMembers(now(), members.channels().size(), members.unused());
         }

@@ -1,5 +1,6 @@
 package dev.seaworthy.client;
 
+import java.net.InetAddress;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +33,7 @@ class UnknownHostTest {
 
     @Test
     void aRedirectToAHostWithoutAnAddressNamesTheRemedy() throws Exception {
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new OldFollower())
                 .build()
                 .start();

@@ -100,7 +100,7 @@ final class LoadBalancer {
                 break;
             }
         }
-        return cursors[giver][taker] - start;
+        return (long) cursors[giver][taker] - start;
     }
 
     private static int positionOf(int host, int[] hosts) {

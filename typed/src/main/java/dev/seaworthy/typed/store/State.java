@@ -25,6 +25,7 @@ public record State(Rows rows, long position, int version, long epochMillis) {
     static final byte[] HEADER_KEY = {0, 0};
 
     /** Has a value while timers and outboxes are suspended. Like the header, it is no row. */
+    @SuppressWarnings("MutablePublicArray") // keys are arrays, and no one changes them
     public static final byte[] SUSPENDED_KEY = {0, 2};
 
     private static final byte FORMAT = 1;
