@@ -18,7 +18,7 @@ public final class StateMachineClass {
      */
     public static UserMachine instantiate(String name) {
         if (name == null) {
-            return UserMachine.NONE;
+            return new UserMachine.None();
         }
         String option = "--state-machine " + name + ": ";
         try {

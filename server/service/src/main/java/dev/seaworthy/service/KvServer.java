@@ -118,7 +118,8 @@ public final class KvServer implements AutoCloseable {
                 options,
                 tuning,
                 ServerSetup.ofStore(
-                        application == null ? UserMachine.NONE : new UserMachine.InMemory(application), withheld));
+                        application == null ? new UserMachine.None() : new UserMachine.InMemory(application),
+                        withheld));
     }
 
     KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup) throws IOException {

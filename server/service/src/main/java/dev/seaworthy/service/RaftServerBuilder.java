@@ -53,7 +53,7 @@ public final class RaftServerBuilder {
     private final List<ClusterListener> clusterListeners = new ArrayList<>();
     private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
     private final ServerSettings settings = new ServerSettings();
-    private UserMachine machine = UserMachine.NONE;
+    private UserMachine machine = new UserMachine.None();
     private HostPort clientAddress = HostPort.anyLoopback();
     private boolean clientsWithoutCertificate;
     private Optional<OpsOptions> metrics = Optional.empty();
@@ -363,7 +363,7 @@ public final class RaftServerBuilder {
                 "node " + settings.nodeId + " is not among the members " + settings.peers.keySet()
                         + ": correct nodeId(id), or add its address to members(list)");
         require(
-                !machine.equals(UserMachine.NONE) || features.contains(ServerSetup.Feature.STORE),
+                !(machine instanceof UserMachine.None) || features.contains(ServerSetup.Feature.STORE),
                 "a server needs a state machine: call stateMachine, durableStateMachine or keyValueStore");
         require(
                 features.contains(ServerSetup.Feature.CLIENT_PORT) || !features.contains(ServerSetup.Feature.STORE),

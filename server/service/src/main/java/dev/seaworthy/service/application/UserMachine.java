@@ -7,16 +7,13 @@ import java.util.Optional;
 
 /** The code that a member runs beside its store. */
 public sealed interface UserMachine {
-    /** Only the store. */
-    UserMachine NONE = new None();
-
     /** Present for a typed service. */
     default Optional<Convertible> convertible() {
         Object code = this instanceof InMemory it ? it.machine() : this instanceof Durable it ? it.factory() : null;
         return code instanceof Convertible service ? Optional.of(service) : Optional.empty();
     }
 
-    /** See {@link #NONE}. */
+    /** Only the store. */
     record None() implements UserMachine {}
 
     /** A new, empty state machine. */

@@ -39,7 +39,7 @@ public record MemberBootstrap(
 
     /** Blocks until the member has its data or is refused. Throws what {@link ClusterJoin#run} does. */
     public Optional<Refusal> run() throws IOException, InterruptedException {
-        return run(UserMachine.NONE, (data, users) -> {});
+        return run(new UserMachine.None(), (data, users) -> {});
     }
 
     /**

@@ -149,7 +149,7 @@ public final class StoppedMember implements AutoCloseable {
     /** Saves as {@link #save} does, without the user's code. The log may have the outcomes of a typed service. */
     public void saveWithoutRules(Convertible service, Path file) throws IOException {
         if (!isDurable() && !hasApplicationCommands()) {
-            save(UserMachine.NONE, file);
+            save(new UserMachine.None(), file);
             return;
         }
         Path folder = file.resolveSibling(file.getFileName() + ".tables");
