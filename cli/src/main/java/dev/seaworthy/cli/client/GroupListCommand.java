@@ -33,8 +33,6 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy group list}: prints the placement, the health and the load of each group. */
 @Command(name = "list", description = "Print all groups, their hosts, and the replicas that do not work.")
 final class GroupListCommand implements Callable<Integer> {
-    private static final String ROW = "%10s  %-9s %s%s%n";
-    private static final String LOAD = "%10s  %10s  %10s  ";
     private static final int PAGE = 10_000;
 
     @Spec
@@ -194,11 +192,11 @@ final class GroupListCommand implements Callable<Integer> {
     }
 
     private void print(String group, String state, String loadColumns, String hosts) {
-        options.out().printf(Locale.ROOT, ROW, group, state, loadColumns, hosts);
+        options.out().printf(Locale.ROOT, "%10s  %-9s %s%s%n", group, state, loadColumns, hosts);
     }
 
     private String loadColumns(String commands, String queries, String size) {
-        return withLoad() ? String.format(Locale.ROOT, LOAD, commands, queries, size) : "";
+        return withLoad() ? String.format(Locale.ROOT, "%10s  %10s  %10s  ", commands, queries, size) : "";
     }
 
     private static Optional<Long> bytesOf(Row row) {

@@ -16,7 +16,6 @@ import java.util.Optional;
 
 /** What the catalog knows about the hosts and their plan, as {@code seaworthy host list} prints it. */
 record HostReport(HostsResponse response) {
-    private static final String ROW = "%6s  %-7s  %-14s  %8s  %-12s  %-21s  %s";
     private static final int NAMED_GROUPS_MAX = 10;
 
     static HostReport of(KvClient client) {
@@ -88,7 +87,7 @@ record HostReport(HostsResponse response) {
     }
 
     private static String row(Object... cells) {
-        return String.format(Locale.ROOT, ROW, cells);
+        return String.format(Locale.ROOT, "%6s  %-7s  %-14s  %8s  %-12s  %-21s  %s", cells);
     }
 
     private static String orDash(String text) {

@@ -78,7 +78,7 @@ class GrowingClusterTest {
             start(id, 1, 2, 3);
         }
         try (GroupClient client =
-                new GroupClient(ConnectOptions.of(clientAddress(1)).withTimeout(Duration.ofSeconds(120)))) {
+                new GroupClient(ConnectOptions.of(clientAddress(1)).withTimeout(Duration.ofMinutes(2)))) {
             LongStream.rangeClosed(1, GROUPS)
                     .mapToObj(id -> client.createGroup(id, 3))
                     .toList()

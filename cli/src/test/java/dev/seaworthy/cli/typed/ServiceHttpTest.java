@@ -148,10 +148,13 @@ class ServiceHttpTest {
             }
             // As a browser sends it after another site has pointed its name at this address.
             try (Socket socket = new Socket(address.host(), address.port())) {
-                socket.getOutputStream()
-                        .write(("POST /service/$describe HTTP/1.1\r\nHost: other.example\r\n"
-                                        + "Origin: http://other.example\r\nConnection: close\r\n\r\n")
-                                .getBytes(StandardCharsets.US_ASCII));
+                socket.getOutputStream().write("""
+                                POST /service/$describe HTTP/1.1\r
+                                Host: other.example\r
+                                Origin: http://other.example\r
+                                Connection: close\r
+                                \r
+                                """.getBytes(StandardCharsets.US_ASCII));
                 assertBegins(
                         "HTTP/1.1 403", new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             }
