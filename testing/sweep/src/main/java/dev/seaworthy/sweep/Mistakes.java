@@ -66,6 +66,7 @@ final class Mistakes {
         assertEquals(steps, SweptMember.stepsIn(data, isDurable));
         onOtherFolders(Layouts.homeOf(files));
         onOldNode(data.resolveSibling("old"), random);
+        ServiceToolMistakes.makeAll(random);
     }
 
     /** Up to release 0.3.0, a {@code RaftNode} did not mark its directory. A server must still leave it alone. */

@@ -40,6 +40,9 @@ final class DiscoveryOracle {
 
     /** Refreshes whenever that is due, until the heal. */
     void run() {
+        if (!book.hasRefreshed() && book.positionOf(behindTunnel.id) >= 0) {
+            report("a client claims to know n" + behindTunnel.id + " before it has asked");
+        }
         if (world.now() >= book.nextDeadlineNanos()) {
             refresh();
         }
@@ -99,11 +102,12 @@ final class DiscoveryOracle {
             if (position < 0
                     || book.unused().get(position)
                     || hostAt(book.addresses().get(position)) != cluster.host(member.nodeId())) {
-                cluster.catalogGroup.report(
-                        "Placement",
-                        "HOST_NOT_FOUND",
-                        "a client cannot reach n" + member.nodeId() + " at any of " + book.addresses());
+                report("a client cannot reach n" + member.nodeId() + " at any of " + book.addresses());
             }
         }
+    }
+
+    private void report(String story) {
+        cluster.catalogGroup.report("Placement", "HOST_NOT_FOUND", story);
     }
 }
