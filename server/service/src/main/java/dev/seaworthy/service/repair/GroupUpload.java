@@ -2,6 +2,7 @@ package dev.seaworthy.service.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.durable.Convertible;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.GroupBackup;
@@ -93,7 +94,7 @@ public record GroupUpload(
     private void suspend(Path origin, BackupContent content) {
         try {
             content.convert(suspender.orElseThrow(), content.isOnDisk(), /* suspends= */ true);
-        } catch (IOException e) {
+        } catch (IOException | IncompatibleStateException e) {
             throw new StoreException(origin + " cannot be suspended: " + e.getMessage(), e);
         }
     }
