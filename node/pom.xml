@@ -12,6 +12,8 @@
     <description>A replica in production: its threads, its disk, its network.</description>
 
     <properties>
+        <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
+        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <module.name>dev.seaworthy.node</module.name>
     </properties>
 

@@ -12,6 +12,8 @@
     <description>The durable log and hard state on an ordered store.</description>
 
     <properties>
+        <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
+        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <module.name>dev.seaworthy.storage</module.name>
         <!-- Whether the tests of the contract on the real disk run at full length. -->
         <storage.torture>false</storage.torture>

@@ -13,6 +13,8 @@
     <description>A client for replicated state machines, without the engine.</description>
 
     <properties>
+        <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
+        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <module.name>dev.seaworthy.client</module.name>
     </properties>
 

@@ -13,6 +13,8 @@
     <description>What a server decides, without clock, thread or network: for production and for simulations.</description>
 
     <properties>
+        <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
+        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <module.name>dev.seaworthy.server</module.name>
         <rules.determinism.skip>false</rules.determinism.skip>
     </properties>

@@ -13,6 +13,8 @@
     <description>The key-value store for clients: etcd's protocol on top of a node.</description>
 
     <properties>
+        <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
+        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <module.name>dev.seaworthy.service</module.name>
     </properties>
 
