@@ -10,13 +10,14 @@
     </parent>
     <artifactId>seaworthy-peers</artifactId>
     <name>Seaworthy peers</name>
-    <description>Another Raft library, for the benchmarks to compare with. Never shipped.</description>
+    <description>Other Raft libraries, for the benchmarks to compare with. Never shipped.</description>
 
     <properties>
         <module.name>dev.seaworthy.peers</module.name>
         <maven.deploy.skip>true</maven.deploy.skip>
         <!-- SOFAJRaft's RPC library is built for Netty 4.1. -->
         <netty.version>4.1.141.Final</netty.version>
+        <ratis.version>3.3.0</ratis.version>
     </properties>
 
     <dependencies>
@@ -37,10 +38,25 @@
             <artifactId>jraft-core</artifactId>
             <version>1.4.1</version>
         </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-server</artifactId>
+            <version>${ratis.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-grpc</artifactId>
+            <version>${ratis.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-metrics-default</artifactId>
+            <version>${ratis.version}</version>
+        </dependency>
     </dependencies>
 
     <profiles>
-        <!-- Copies the libraries to where `bench embedded` looks for them. -->
+        <!-- Copies the libraries, over 100 MB, to where the benchmarks look for them. -->
         <profile>
             <id>peers</id>
             <build>

@@ -2,6 +2,7 @@ package dev.seaworthy.bench;
 
 import dev.seaworthy.bench.checker.CheckerBench;
 import dev.seaworthy.bench.embedded.EmbeddedBench;
+import dev.seaworthy.bench.embedded.GroupsBench;
 import dev.seaworthy.bench.node.LargeStoreBench;
 import dev.seaworthy.bench.node.NodeBench;
 import dev.seaworthy.bench.node.RestartBench;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             CheckerBench.class,
             EmbeddedBench.class,
+            GroupsBench.class,
             LargeStoreBench.class,
             NodeBench.class,
             PlacementBench.class,

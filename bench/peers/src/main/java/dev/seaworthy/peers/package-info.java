@@ -1,2 +1,2 @@
-/** SOFAJRaft in the benchmark of embedded engines. It syncs its log, as it does by default. */
+/** SOFAJRaft and Ratis in the benchmarks of embedded engines. Each syncs its log, as it does by default. */
 package dev.seaworthy.peers;

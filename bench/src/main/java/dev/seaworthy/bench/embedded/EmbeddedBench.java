@@ -24,7 +24,8 @@ public final class EmbeddedBench implements Callable<Integer> {
             names = "--systems",
             split = ",",
             paramLabel = "NAME",
-            description = "node (with LevelDB), segments, jraft. Ratios are to the first. Default: node,segments.")
+            description = "node (with LevelDB), segments, host, jraft, ratis. Ratios are to the first."
+                    + " Default: node,segments.")
     private List<GroupSystem> systems = List.of(GroupSystem.NODE, GroupSystem.SEGMENTS);
 
     @Option(names = "--value", split = ",", paramLabel = "BYTES", description = "At least 16; default: 16,1024.")
@@ -56,7 +57,7 @@ public final class EmbeddedBench implements Callable<Integer> {
             for (GroupSystem system : systems) {
                 HostProcesses hosts = new HostProcesses(system.javaArguments(), directory, jvmOptions);
                 clusters.add(hosts);
-                hosts.awaitLeader();
+                hosts.awaitLeaders();
             }
             for (int value : values) {
                 int warmUp = (value == values.get(0) ? warmUpSeconds : warmUpSeconds / 4) / inFlight.size();
@@ -83,10 +84,14 @@ public final class EmbeddedBench implements Callable<Integer> {
             System.out.printf(
                     Locale.ROOT,
                     "%-8s %,5d B x %,5d: %s%n",
-                    systems.get(i).name().toLowerCase(Locale.ROOT),
+                    systems.get(i),
                     value,
                     inFlightPuts,
-                    PutRun.summarize(taken.get(i), taken.get(0)));
+                    PutRun.summarize(taken.get(i)));
+            if (i > 0) {
+                System.out.printf(
+                        "    %s / %s: %s%n", systems.get(i), systems.get(0), PutRun.ratios(taken.get(i), taken.get(0)));
+            }
         }
     }
 }

@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One process of a system that runs a group with a replica on each of three hosts. Thread-safe. */
+/**
+ * One process of a system that runs the groups of its {@link GroupSettings}, each with a replica on each of three
+ * hosts. Thread-safe.
+ */
 public interface GroupEngine {
     /**
      * The arguments of a process.
@@ -24,13 +27,13 @@ public interface GroupEngine {
     }
 
     /** Whether this host leads the group. */
-    boolean leads();
+    boolean leads(int group);
 
     /** Makes a command durable on a majority, applies it, and reports whether that succeeded. */
-    void put(byte[] command, Consumer<Boolean> done);
+    void put(int group, byte[] command, Consumer<Boolean> done);
 
     /** Makes a linearizable query, and reports whether that succeeded. */
-    default void query(Consumer<Boolean> done) {
+    default void query(int group, Consumer<Boolean> done) {
         throw new UnsupportedOperationException("this system has no queries");
     }
 }

@@ -2,12 +2,15 @@ package dev.seaworthy.bench.embedded;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Executes the benchmark's commands in a host process, one per line of standard input, and answers each with a line
@@ -16,14 +19,23 @@ import java.util.function.Consumer;
 public final class HostAgent {
     static final String ANSWER = "answer ";
 
-    private static final long SCAN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long SCAN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final GroupEngine engine;
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private final AtomicLong committed = new AtomicLong();
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final int groups = GroupSettings.ofThisProcess().groups();
+    private final AtomicIntegerArray inFlight = new AtomicIntegerArray(groups + 1);
+
+    /** Is 1 for each group in which a call has succeeded since the command {@code served}. */
+    private final AtomicIntegerArray served = new AtomicIntegerArray(groups + 1);
+
+    private final Thread scanner = new Thread(this::scan, "load");
+
+    /** For each group. */
     private volatile int inFlightWanted;
+
     private volatile int valueBytes = PutState.VALUE_BYTES;
     private volatile boolean sendsQueries;
 
@@ -31,15 +43,15 @@ public final class HostAgent {
         this.engine = engine;
     }
 
-    /** Serves commands, and ends the process. */
-    public static void serve(GroupEngine engine) throws Exception {
+    /** Starts the engine, serves commands, and ends the process. */
+    public static void serve(Callable<GroupEngine> start) throws Exception {
         // The engine's threads would keep the process alive, and the benchmark waiting.
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace(System.err);
             Runtime.getRuntime().halt(1);
         });
-        HostAgent agent = new HostAgent(engine);
-        new Thread(agent::scan, "load").start();
+        HostAgent agent = new HostAgent(start.call());
+        agent.scanner.start();
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] words = line.split(" ", -1);
@@ -50,9 +62,19 @@ public final class HostAgent {
 
     private long execute(String command, int number) {
         return switch (command) {
-            case "leaders" -> engine.leads() ? 1 : 0;
+            case "leaders" ->
+                IntStream.rangeClosed(1, groups).filter(engine::leads).count();
+            case "served" ->
+                IntStream.rangeClosed(1, groups)
+                        .map(group -> served.getAndSet(group, 0))
+                        .sum();
+            case "collect" -> {
+                System.gc();
+                yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+            }
             case "load" -> {
                 inFlightWanted = number;
+                LockSupport.unpark(scanner);
                 yield number;
             }
             case "value" -> {
@@ -72,31 +94,37 @@ public final class HostAgent {
     /** Each successful call starts the next one. This starts the first ones, and those after a failure. */
     private void scan() {
         while (true) {
-            for (int missing = inFlightWanted - inFlight.get(); missing > 0 && engine.leads(); missing--) {
-                inFlight.incrementAndGet();
-                call();
+            for (int group = 1; group <= groups; group++) {
+                for (int missing = inFlightWanted - inFlight.get(group);
+                        missing > 0 && engine.leads(group);
+                        missing--) {
+                    inFlight.incrementAndGet(group);
+                    call(group);
+                }
             }
-            LockSupport.parkNanos(SCAN_NANOS);
+            // Without a load, this thread must not add to the processor time of idle groups.
+            LockSupport.parkNanos(inFlightWanted == 0 ? Long.MAX_VALUE : SCAN_NANOS);
         }
     }
 
-    private void call() {
+    private void call(int group) {
         Consumer<Boolean> done = succeeded -> {
             if (succeeded) {
                 committed.incrementAndGet();
+                served.lazySet(group, 1);
             } else {
                 failures.incrementAndGet();
             }
-            if (succeeded && inFlight.get() <= inFlightWanted) {
-                call();
+            if (succeeded && inFlight.get(group) <= inFlightWanted) {
+                call(group);
             } else {
-                inFlight.decrementAndGet();
+                inFlight.decrementAndGet(group);
             }
         };
         if (sendsQueries) {
-            engine.query(done);
+            engine.query(group, done);
         } else {
-            engine.put(PutState.command(numbers.incrementAndGet(), valueBytes), done);
+            engine.put(group, PutState.command(numbers.incrementAndGet(), valueBytes), done);
         }
     }
 }

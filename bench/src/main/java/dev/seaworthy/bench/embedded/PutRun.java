@@ -33,24 +33,33 @@ public record PutRun(long puts, double seconds, long failures, ResourceUsage usa
             throws IOException, InterruptedException {
         hosts.ask("load " + inFlight);
         TimeUnit.MILLISECONDS.sleep(RAMP_MILLIS);
-        long failedBefore = hosts.ask("failures");
-        MachineCpuTime machineBefore = MachineCpuTime.now();
-        ResourceUsage usageBefore = ResourceUsage.of(hosts.pids());
-        long before = hosts.ask("committed");
-        long begun = System.nanoTime();
-        TimeUnit.SECONDS.sleep(seconds);
-        long puts = hosts.ask("committed") - before;
-        double elapsed = (System.nanoTime() - begun) / 1e9;
-
-        PutRun run = new PutRun(
-                puts,
-                elapsed,
-                hosts.ask("failures") - failedBefore,
-                ResourceUsage.of(hosts.pids()).since(usageBefore),
-                MachineCpuTime.now().since(machineBefore).stolenShare());
+        PutRun run = observe(hosts, seconds);
         hosts.ask("load 0");
         awaitIdle(hosts);
         return run;
+    }
+
+    /** Measures a load that is already running, and leaves it running. */
+    static PutRun observe(HostProcesses hosts, int seconds) throws IOException, InterruptedException {
+        long failedBefore = hosts.ask("failures");
+        MachineCpuTime machineBefore = MachineCpuTime.now();
+        ResourceUsage compilersBefore = ResourceUsage.of(hosts.pids());
+        long before = hosts.ask("committed");
+        long begun = System.nanoTime();
+        ResourceUsage usageBefore = ResourceUsage.totalsOf(hosts.pids());
+        TimeUnit.SECONDS.sleep(seconds);
+        long puts = hosts.ask("committed") - before;
+        double elapsed = (System.nanoTime() - begun) / 1e9;
+        ResourceUsage usage = ResourceUsage.totalsOf(hosts.pids()).since(usageBefore);
+        double compilingSeconds =
+                ResourceUsage.of(hosts.pids()).since(compilersBefore).compilingSeconds();
+
+        return new PutRun(
+                puts,
+                elapsed,
+                hosts.ask("failures") - failedBefore,
+                new ResourceUsage(usage.cpuSeconds(), compilingSeconds, usage.writtenBytes()),
+                MachineCpuTime.now().since(machineBefore).stolenShare());
     }
 
     /** The background work of one system must not fall into the turn of the next. */
@@ -67,20 +76,35 @@ public record PutRun(long puts, double seconds, long failures, ResourceUsage usa
         return puts / seconds;
     }
 
-    /** The medians of a system's runs, and its ratio to another system's runs in the same turns. */
-    static String summarize(List<PutRun> runs, List<PutRun> baseline) {
+    private double cpuMicrosPerPut() {
+        return 1e6 * usage.cpuSeconds() / puts;
+    }
+
+    private double bytesPerPutAndNode() {
+        return (double) usage.writtenBytes() / puts / HostProcesses.HOSTS;
+    }
+
+    /** The medians of a system's runs. */
+    static String summarize(List<PutRun> runs) {
         return String.format(
                 Locale.ROOT,
-                "%,8.0f puts/s, ratio %s; %5.1f us of processor time per put, %2.0f %% compiling;"
-                        + " %,6.0f B written per put and node; %,d failed; the host kept up to %.0f %%",
+                "%,8.0f puts/s; %5.1f us of processor time per put, %2.0f %% compiling;"
+                        + " %,6.0f B written per put and node; %,d failed; CPU steal up to %.0f %%",
                 Spread.of(runs, PutRun::perSecond).median(),
-                Spread.ofRatios(runs, baseline, PutRun::perSecond),
-                Spread.of(runs, it -> 1e6 * it.usage.cpuSeconds() / it.puts).median(),
+                Spread.of(runs, PutRun::cpuMicrosPerPut).median(),
                 Spread.of(runs, it -> 100 * it.usage.compilingSeconds() / it.usage.cpuSeconds())
                         .median(),
-                Spread.of(runs, it -> (double) it.usage.writtenBytes() / it.puts / HostProcesses.HOSTS)
-                        .median(),
+                Spread.of(runs, PutRun::bytesPerPutAndNode).median(),
                 runs.stream().mapToLong(PutRun::failures).sum(),
                 100 * Spread.of(runs, PutRun::stolenShare).max());
+    }
+
+    /** The ratios of a system's runs to another system's runs in the same turns. */
+    static String ratios(List<PutRun> runs, List<PutRun> baseline) {
+        return "puts/s %s; processor time per put %s; bytes written per put %s"
+                .formatted(
+                        Spread.ofRatios(runs, baseline, PutRun::perSecond),
+                        Spread.ofRatios(runs, baseline, PutRun::cpuMicrosPerPut),
+                        Spread.ofRatios(runs, baseline, PutRun::bytesPerPutAndNode));
     }
 }

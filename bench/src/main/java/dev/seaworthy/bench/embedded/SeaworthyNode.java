@@ -23,12 +23,13 @@ public final class SeaworthyNode implements GroupEngine {
     /** The system property that names its kind of log store. */
     static final String LOG_STORE = "seaworthy.bench.logStore";
 
-    private static final long CLUSTER_ID = 1;
-    private static final List<Member> MEMBERS = List.of(new Member(1, 1), new Member(2, 2), new Member(3, 3));
+    static final long CLUSTER_ID = 1;
+    static final List<Member> MEMBERS = List.of(new Member(1, 1), new Member(2, 2), new Member(3, 3));
 
     private final RaftNode node;
 
-    private record Machine(PutState state) implements StateMachine {
+    /** A {@link PutState} as a state machine. */
+    record Machine(PutState state) implements StateMachine {
         @Override
         public byte[] apply(long index, long timeNanos, byte[] command) {
             state.apply(ByteBuffer.wrap(command));
@@ -54,8 +55,7 @@ public final class SeaworthyNode implements GroupEngine {
 
     private SeaworthyNode(Place place) throws IOException {
         Member self = MEMBERS.get(place.index());
-        Map<Long, HostPort> addresses = new TreeMap<>();
-        place.ports().forEach(port -> addresses.put(addresses.size() + 1L, new HostPort("127.0.0.1", port)));
+        Map<Long, HostPort> addresses = addressesOf(place);
         RaftNode.format(
                 place.directory(),
                 CLUSTER_ID,
@@ -73,16 +73,22 @@ public final class SeaworthyNode implements GroupEngine {
 
     /** Runs a node; see {@link Place#of}. */
     public static void main(String[] arguments) throws Exception {
-        HostAgent.serve(new SeaworthyNode(Place.of(arguments)));
+        HostAgent.serve(() -> new SeaworthyNode(Place.of(arguments)));
+    }
+
+    static Map<Long, HostPort> addressesOf(Place place) {
+        Map<Long, HostPort> addresses = new TreeMap<>();
+        place.ports().forEach(port -> addresses.put(addresses.size() + 1L, new HostPort("127.0.0.1", port)));
+        return addresses;
     }
 
     @Override
-    public boolean leads() {
+    public boolean leads(int group) {
         return node.leaderId() == node.self().nodeId();
     }
 
     @Override
-    public void put(byte[] command, Consumer<Boolean> done) {
+    public void put(int group, byte[] command, Consumer<Boolean> done) {
         CompletableFuture<Void> unused =
                 node.propose(command).thenAccept(outcome -> done.accept(outcome instanceof ProposalOutcome.Committed));
     }

@@ -1,6 +1,7 @@
 /**
- * The benchmark of embedded engines. {@link dev.seaworthy.bench.embedded.EmbeddedBench} starts three processes of a
- * system and gives them commands; each runs a {@link dev.seaworthy.bench.embedded.HostAgent}, which proposes puts while
- * it leads. No client protocol is involved, so the engines alone are compared.
+ * The benchmarks of embedded engines: {@link dev.seaworthy.bench.embedded.EmbeddedBench} for one group, and
+ * {@link dev.seaworthy.bench.embedded.GroupsBench} for many. They start three processes of a system and give them
+ * commands; each runs a {@link dev.seaworthy.bench.embedded.HostAgent}, which proposes puts in the groups that it
+ * leads. No client protocol is involved, so the engines alone are compared.
  */
 package dev.seaworthy.bench.embedded;

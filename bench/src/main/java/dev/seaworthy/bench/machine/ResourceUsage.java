@@ -3,7 +3,6 @@ package dev.seaworthy.bench.machine;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -28,19 +27,24 @@ public record ResourceUsage(double cpuSeconds, double compilingSeconds, long wri
      * @throws IOException if one of them has ended
      */
     public static ResourceUsage of(List<Long> processes) throws IOException {
-        ResourceUsage all = new ResourceUsage(0, 0, 0);
+        double compilingSeconds = 0;
         for (long process : processes) {
-            ResourceUsage one = of(Path.of("/proc", Long.toString(process)));
-            all = new ResourceUsage(
-                    all.cpuSeconds + one.cpuSeconds,
-                    all.compilingSeconds + one.compilingSeconds,
-                    all.writtenBytes + one.writtenBytes);
+            compilingSeconds += compilingSecondsOf(Path.of("/proc", Long.toString(process)));
         }
-        return all;
+        ResourceUsage totals = totalsOf(processes);
+        return new ResourceUsage(totals.cpuSeconds, compilingSeconds, totals.writtenBytes);
     }
 
-    private static ResourceUsage of(Path process) throws IOException {
-        return new ResourceUsage(cpuSecondsOf(process), compilingSecondsOf(process), writtenBytesOf(process));
+    /** The same without the compilers' time, which takes seconds to find among thousands of busy threads. */
+    public static ResourceUsage totalsOf(List<Long> processes) throws IOException {
+        double cpuSeconds = 0;
+        long writtenBytes = 0;
+        for (long id : processes) {
+            Path process = Path.of("/proc", Long.toString(id));
+            cpuSeconds += cpuSecondsOf(process);
+            writtenBytes += writtenBytesOf(process);
+        }
+        return new ResourceUsage(cpuSeconds, 0, writtenBytes);
     }
 
     /** Negative if the system does not provide the number. */
@@ -73,8 +77,8 @@ public record ResourceUsage(double cpuSeconds, double compilingSeconds, long wri
                             .lookingAt()) {
                         seconds += cpuSecondsOf(thread);
                     }
-                } catch (NoSuchFileException ended) {
-                    // The thread has ended.
+                } catch (IOException ended) {
+                    // The thread has ended, before or after its file was opened.
                 }
             }
         }

@@ -27,6 +27,7 @@ public record Spread(double median, double min, double max) {
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", median, min, max);
+        return String.format(
+                Locale.ROOT, median < 0.1 ? "%.3f (%.3f to %.3f)" : "%.2f (%.2f to %.2f)", median, min, max);
     }
 }

@@ -70,8 +70,8 @@ final class ReleaseComparison {
             }
             try (HostProcesses current = start(System.getProperty("java.class.path"), onDisk, directory);
                     HostProcesses other = start(released, onDisk, directory)) {
-                current.awaitLeader();
-                other.awaitLeader();
+                current.awaitLeaders();
+                other.awaitLeaders();
                 List<HostProcesses> clusters = List.of(current, other);
                 // Also before queries, which need rows to read.
                 warmUp(clusters, warmUpSeconds);

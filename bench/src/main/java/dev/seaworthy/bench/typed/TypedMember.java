@@ -39,23 +39,23 @@ public final class TypedMember implements GroupEngine {
 
     /** Runs a member; see {@link Place#of}. */
     public static void main(String[] arguments) throws Exception {
-        HostAgent.serve(new TypedMember(Place.of(arguments)));
+        HostAgent.serve(() -> new TypedMember(Place.of(arguments)));
     }
 
     @Override
-    public boolean leads() {
+    public boolean leads(int group) {
         return server.leaderId() == nodeId;
     }
 
     /** A deposit takes the place of the bytes, which a typed service cannot execute. */
     @Override
-    public void put(byte[] command, Consumer<Boolean> done) {
+    public void put(int group, byte[] command, Consumer<Boolean> done) {
         String name = randomName();
         report(client.callAsync(it -> it.deposit(name, 100)), done);
     }
 
     @Override
-    public void query(Consumer<Boolean> done) {
+    public void query(int group, Consumer<Boolean> done) {
         String name = randomName();
         report(client.callAsync(it -> it.balance(name)), done);
     }
