@@ -59,6 +59,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
 
     @Override
     public Evaluator evaluator() {
+        dispatcher.trustSenders();
         return evaluator;
     }
 

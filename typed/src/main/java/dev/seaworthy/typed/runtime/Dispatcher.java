@@ -42,12 +42,19 @@ final class Dispatcher {
     private volatile int version;
     private volatile boolean lacksTasks;
 
+    /** Whether the server has seen the evaluator, and therefore puts the authenticated sender before each query. */
+    private volatile boolean trustsSenders;
+
     Dispatcher(Definition definition, CallObserver observer) {
         this.definition = definition;
         this.observer = observer;
         schemas = new SchemaGuard(definition);
         gauges = new Gauges(definition.gauges);
         recentCalls = new RecentCalls(definition.recentCalls);
+    }
+
+    void trustSenders() {
+        trustsSenders = true;
     }
 
     State state() {
@@ -233,7 +240,8 @@ final class Dispatcher {
 
     /** @param caller as for {@link #apply}: behind a wrapper, no server keeps a client from naming itself */
     byte[] query(State committed, byte[] encoded, String caller) {
-        byte[] query = AuthenticatedRequest.decode(encoded).bytes();
+        AuthenticatedRequest authenticated = AuthenticatedRequest.decode(encoded);
+        byte[] query = authenticated.bytes();
         Request request;
         try {
             request = Request.decode(
@@ -244,7 +252,11 @@ final class Dispatcher {
         } catch (InvalidValueException | LimitExceededException e) {
             return refusal(committed, e.getMessage());
         }
-        return run(new Execution(definition, committed, null, request.invocation(), Origin.unverified(caller)))
+        boolean isRestricted = !trustsSenders
+                || authenticated.sender().isRestricted()
+                || request.onBehalfOf() != null && request.onBehalfOf().isRestricted();
+        Origin origin = new Origin(() -> caller, isRestricted, recentCalls);
+        return run(new Execution(definition, committed, null, request.invocation(), origin))
                 .reply();
     }
 

@@ -31,6 +31,7 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
 
     @Override
     public Evaluator evaluator() {
+        dispatcher.trustSenders();
         return evaluator;
     }
 
