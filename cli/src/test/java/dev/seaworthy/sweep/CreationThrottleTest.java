@@ -9,6 +9,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class CreationThrottleTest {
         cluster = new SweptCluster(/* isDurable= */ false, files.faults());
         for (long node = 1; node <= 2; node++) {
             Path data = Layouts.homeOf(files).resolve("host-" + node);
-            SweptCluster.format(data, node, 2);
+            SweptCluster.format(data, node, 2, LogStoreKind.LEVELDB);
             cluster.start(node, data);
         }
         cluster.settle();

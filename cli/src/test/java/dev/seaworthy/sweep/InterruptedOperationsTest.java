@@ -17,6 +17,7 @@ import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.server.repair.GroupRecover;
 import dev.seaworthy.server.repair.HostCallException;
 import dev.seaworthy.sim.network.InFlightFrame;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +45,7 @@ class InterruptedOperationsTest {
         home = Layouts.homeOf(files);
         cluster = new SweptCluster(/* isDurable= */ false, files.faults());
         for (long node = 1; node <= 3; node++) {
-            SweptCluster.format(dataOf(node), node, 3);
+            SweptCluster.format(dataOf(node), node, 3, LogStoreKind.LEVELDB);
             start(node);
         }
         cluster.settle();

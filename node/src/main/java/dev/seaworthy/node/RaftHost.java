@@ -26,6 +26,7 @@ import dev.seaworthy.node.transport.Identity;
 import dev.seaworthy.node.transport.JoinHandler;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.PeerNetwork;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.group.SharedLog;
@@ -84,6 +85,12 @@ public final class RaftHost implements AutoCloseable {
      *     will add
      */
     public static void format(Path directory, long clusterId, Member self, Configuration hosts) {
+        format(directory, clusterId, self, hosts, LogStoreKind.LEVELDB);
+    }
+
+    /** The same with a choice of the store for the log. The hosts of a cluster need not agree on it. */
+    public static void format(Path directory, long clusterId, Member self, Configuration hosts, LogStoreKind logStore) {
+        Objects.requireNonNull(logStore, "logStore");
         Objects.requireNonNull(directory, "directory");
         Objects.requireNonNull(self, "self");
         Objects.requireNonNull(hosts, "hosts");
@@ -91,6 +98,7 @@ public final class RaftHost implements AutoCloseable {
                 directory,
                 new StoreIdentity(clusterId, self),
                 hosts,
+                logStore,
                 (store, slots) -> SharedLog.init(store, slots, self, hosts));
     }
 

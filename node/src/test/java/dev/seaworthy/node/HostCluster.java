@@ -12,6 +12,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,12 @@ final class HostCluster implements AutoCloseable {
         Configuration initial = Configuration.ofVoters(
                 LongStream.rangeClosed(1, hosts).mapToObj(HostCluster::member).toList());
         for (long id = 1; id <= hosts; id++) {
-            RaftHost.format(directory(id), CLUSTER_ID, member(id), initial);
+            RaftHost.format(
+                    directory(id),
+                    CLUSTER_ID,
+                    member(id),
+                    initial,
+                    id % 2 == 0 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
             start(id);
         }
     }

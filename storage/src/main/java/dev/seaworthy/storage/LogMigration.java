@@ -2,6 +2,8 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.storage.directory.CustomLogFolder;
+import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.directory.HostLogRebuild;
 import dev.seaworthy.storage.directory.IdentityFile;
 import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.directory.LogLocation;
@@ -12,6 +14,9 @@ import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.log.BatchCopier;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
+import dev.seaworthy.storage.log.MultiplexedStore;
+import dev.seaworthy.storage.log.UnpackedLogs;
+import dev.seaworthy.storage.rotation.LevelDbSequence;
 import dev.seaworthy.storage.rotation.RotatingStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,14 +24,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Moves the log of a data directory to another {@linkplain LogStoreKind kind of store}. The records are copied as they
- * are, so marks, hard state and snapshots stay valid. A copy has the oldest format of its kind, so that a migration
- * never prevents a rollback to an earlier release; only {@link #upgradeFormat} does.
+ * Moves the log of a member's or a host's data directory to another {@linkplain LogStoreKind kind of store}. The
+ * records are copied as they are, so marks, hard state and snapshots stay valid. A copy has the oldest format of its
+ * kind, so that a migration never prevents a rollback to an earlier release; only {@link #upgradeFormat} does.
  *
  * <p>The format in the file {@code identity} says which store counts. That file is replaced in one atomic step, after
  * the copy is durable and has been read back, and before the original is deleted. After a crash at any moment, a node
@@ -45,22 +51,28 @@ public final class LogMigration {
      * @throws StoreException if it is no data directory, its log is damaged, or the disk fails or is full
      */
     public static LogStoreKind migrate(Path data, LogStoreKind target) {
-        return migrate(data, () -> LogFolder.existing(data), from -> builtIn(from, target))
+        return migrate(data, () -> existing(data), from -> builtIn(from, target))
                 .kind();
+    }
+
+    private static LogFolder existing(Path data) {
+        return HostDirectory.isOfHost(data) ? LogFolder.ofHost(data) : LogFolder.existing(data);
     }
 
     /**
      * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. If there is
      * space for a second copy of the log, it also divides the old database, whose space could otherwise be freed only
-     * as a whole. If that is interrupted, the log is intact, and repeating it completes it. Throws what
+     * as a whole. If that is interrupted, the log is intact, and repeating it completes it.
+     *
+     * <p>The log of a host is always copied, and 0.5.0 and earlier releases refuse its new format. Throws what
      * {@link #migrate(Path, LogStoreKind)} does.
      *
      * @return false if the log had the newest format of its kind already
      */
     public static boolean upgradeFormat(Path data) {
         return locked(data, (identity, owner) -> {
-            LogFolder from = LogFolder.existing(data);
-            LogFolder to = new LogFolder(data, from.kind());
+            LogFolder from = existing(data);
+            LogFolder to = from.upgraded();
             migrate(from, to, identity, owner);
             if (hasFirstDatabase(data) && hasSpaceToCopy(to, 0)) {
                 try (RotatingStore store = (RotatingStore) to.openIntact()) {
@@ -78,7 +90,8 @@ public final class LogMigration {
      * that means that there was no space to divide it. Throws what {@link DataDirectory#identityOf} does.
      */
     public static boolean hasFirstDatabase(Path data) {
-        return DataDirectory.logStoreOf(data) == LogStoreKind.LEVELDB
+        return !HostDirectory.isOfHost(data)
+                && DataDirectory.logStoreOf(data) == LogStoreKind.LEVELDB
                 && Files.exists(Layout.logIn(data, LogStoreKind.LEVELDB).resolve(LevelDbFiles.CURRENT));
     }
 
@@ -106,9 +119,10 @@ public final class LogMigration {
 
     /** A log that is in the target's store already keeps its format. */
     private static LogLocation builtIn(LogLocation from, LogStoreKind target) {
-        return from instanceof LogFolder folder && folder.kind() == target
-                ? from
-                : LogFolder.unpacked(from.data(), target);
+        if (from instanceof LogFolder folder) {
+            return folder.kind() == target ? from : folder.migratedTo(target);
+        }
+        return LogFolder.unpacked(from.data(), target);
     }
 
     /** Returns the source, which is determined under the directory's lock. */
@@ -125,7 +139,8 @@ public final class LogMigration {
     }
 
     private static <T> T locked(Path data, Steps<T> steps) {
-        StoreIdentity identity = DataDirectory.identityOf(data);
+        StoreIdentity identity =
+                HostDirectory.isOfHost(data) ? HostDirectory.identityOf(data) : DataDirectory.identityOf(data);
         OwnerMarkers.require(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {
@@ -148,11 +163,18 @@ public final class LogMigration {
         Path data = from.data();
         // Opening the slots syncs the directory, and with it an identity that a killed migration has put there.
         try (SlotStore slots = FileSlotStore.open(data)) {
+            if (HostLogRebuild.isRequested(data)) {
+                throw damaged(data, "it is yet to be rebuilt");
+            }
             LogFolder.OpenedStore source = from.open(slots);
             try (OrderedStore store = source.store()) {
-                requireSound(data, source, slots);
-                if (!from.path().equals(to.path())) {
-                    copy(store, to);
+                if (from instanceof LogFolder folder && folder.isOfHost()) {
+                    copyOfHost(folder, source, to);
+                } else {
+                    requireSound(data, source, slots);
+                    if (!from.path().equals(to.path())) {
+                        copy(store, to, () -> Folders.deleteOrClear(to.path()));
+                    }
                 }
                 if (!Arrays.equals(IdentityFile.read(data), to.encode(identity))) {
                     changeOwner(data, owner);
@@ -165,7 +187,35 @@ public final class LogMigration {
                 Folders.deleteOrClear(folder);
             }
         }
+        if (to instanceof LogFolder log && log.isOfHost() && log.kind() == LogStoreKind.LEVELDB && !log.isOutdated()) {
+            // The database of the earlier format, which an upgrade has copied to subfolders.
+            new LevelDbSequence(log.path(), log.levelDb(), LevelDbStore::open).delete(0);
+        }
         Directories.sync(data);
+    }
+
+    /** Each replica's log is copied as it is, and so gets the same verdict at the next start. */
+    private static void copyOfHost(LogFolder from, LogFolder.OpenedStore source, LogLocation to) throws IOException {
+        Optional<String> skipped = MultiplexedStore.skippedDamageOf(source.store());
+        if (skipped.isPresent() || source.verdict() instanceof Verdict.Damaged) {
+            throw damaged(from.data(), skipped.map(it -> "its folder " + it).orElse("it has lost writes"));
+        }
+        OrderedStore pairs = from.hasPackedLogs() ? new UnpackedLogs(source.store()) : source.store();
+        try {
+            if (!from.path().equals(to.path())) {
+                copy(pairs, to, () -> Folders.deleteOrClear(to.path()));
+            } else if (!from.equals(to)) {
+                copy(pairs, to, () -> LevelDbSequence.deleteSubfolders(to.path()));
+            }
+        } catch (DamagedStoreException e) {
+            HostLogRebuild.request(from.data());
+            throw damaged(from.data(), "its folder " + e.reason());
+        }
+    }
+
+    private static StoreException damaged(Path data, String why) {
+        return new StoreException("the log in " + data + " is not migrated because it is damaged (" + why
+                + "): start the node and let it recover first");
     }
 
     private static List<Path> folders(Path data) {
@@ -179,13 +229,17 @@ public final class LogMigration {
         HardState hardState = HardStateCopies.read(slots).state();
         LogScan scan = LogScan.of(source.store(), hardState, DurabilityMarks.read(slots, MarkSync.LATER), 0);
         if (DurableLogStore.worse(scan.damage(), source.verdict()) instanceof Verdict.Damaged damaged) {
-            throw new StoreException("the log in " + data + " is not migrated because it is damaged (" + damaged.why()
-                    + "): start the node and let it recover first");
+            throw damaged(data, damaged.why());
         }
     }
 
-    private static void copy(OrderedStore source, LogLocation to) throws IOException {
-        Folders.deleteOrClear(to.path());
+    private interface Cleanup {
+        void run() throws IOException;
+    }
+
+    /** @param deleteCopy also deletes that of an interrupted migration */
+    private static void copy(OrderedStore source, LogLocation to, Cleanup deleteCopy) throws IOException {
+        deleteCopy.run();
         try {
             try (OrderedStore target = to.create()) {
                 BatchCopier copier = new BatchCopier(target);
@@ -199,7 +253,7 @@ public final class LogMigration {
             });
             Directories.sync(to.path());
         } catch (StoreException e) {
-            Folders.deleteOrClear(to.path());
+            deleteCopy.run();
             throw e;
         }
     }
@@ -208,6 +262,7 @@ public final class LogMigration {
     private static void changeOwner(Path data, FileOwner owner) throws IOException {
         List<Path> made = new ArrayList<>(List.of(data.resolve(Layout.NATIVE), data.resolve(DirectoryLock.FILE)));
         made.addAll(folders(data));
+        made.add(HostLogRebuild.requestIn(data));
         Stream.of(Slot.values()).forEach(slot -> made.add(data.resolve(slot.fileName())));
         for (Path path : made) {
             if (Files.exists(path)) {

@@ -52,12 +52,17 @@ public final class SegmentStore implements OrderedStore {
      * @throws StoreException if there are segments already, or none can be written
      */
     public static SegmentStore create(SegmentFiles files, SegmentOptions options) {
+        return create(files, options, false);
+    }
+
+    /** @param isShared whether it is to hold a {@code MultiplexedStore} */
+    public static SegmentStore create(SegmentFiles files, SegmentOptions options, boolean isShared) {
         try {
             if (!files.numbers().isEmpty()) {
                 throw new StoreException("no store is made in " + files.directory()
                         + " because it is not empty: open the store that is there, or name another directory");
             }
-            SegmentStore store = new SegmentStore(files, new SegmentIndex(), options, new Verdict.Clean());
+            SegmentStore store = new SegmentStore(files, new SegmentIndex(isShared), options, new Verdict.Clean());
             store.writer.beginSegment();
             return store;
         } catch (RuntimeException | Error e) {
@@ -80,8 +85,14 @@ public final class SegmentStore implements OrderedStore {
 
     /** @param judge gives the verdict, or throws, before anything is changed */
     public static SegmentStore open(SegmentFiles files, SegmentOptions options, Function<SegmentScan, Verdict> judge) {
+        return open(files, options, false, judge);
+    }
+
+    /** @param isShared whether it holds a {@code MultiplexedStore} */
+    public static SegmentStore open(
+            SegmentFiles files, SegmentOptions options, boolean isShared, Function<SegmentScan, Verdict> judge) {
         try {
-            SegmentScan scan = new SegmentScan(files);
+            SegmentScan scan = new SegmentScan(files, isShared);
             SegmentStore store = new SegmentStore(files, scan.index(), options, judge.apply(scan));
             scan.damagedFiles().forEach(files::keepCopy);
             store.writer.resume(scan);
@@ -137,6 +148,11 @@ public final class SegmentStore implements OrderedStore {
 
     @Override
     public byte[] get(byte[] key) {
+        if (index.isShared() && KeyLayout.isEntryKey(key)) {
+            requireUsable();
+            SegmentIndex.Location location = index.locate(KeyLayout.indexOf(key));
+            return location == null ? null : read(location);
+        }
         byte[][] found = new byte[1][];
         scan(key, Arrays.copyOf(key, key.length + 1), (same, value) -> found[0] = value);
         return found[0];
@@ -168,6 +184,20 @@ public final class SegmentStore implements OrderedStore {
         return value;
     }
 
+    private byte[] read(SegmentIndex.Location value) {
+        byte[] bytes = Sectors.readPart(
+                value.segment(), value.offset(), value.bytes(), (at, into) -> files.read(value.segment(), at, into));
+        if (bytes == null) {
+            throw damage(value.segment(), value.offset());
+        }
+        return bytes;
+    }
+
+    private DamagedStoreException damage(long segment, int offset) {
+        Path file = files.directory().resolve(SegmentDirectory.nameOf(segment));
+        return new DamagedStoreException(file, offset, "a batch is no longer as it was written", null);
+    }
+
     private byte[][] read(Extent extent) {
         byte[][] values = new byte[(int) (extent.end() - extent.first())][];
         SegmentBatch.Changes collector = new SegmentBatch.Changes() {
@@ -184,8 +214,7 @@ public final class SegmentStore implements OrderedStore {
         while (at < extent.to()) {
             SegmentBatch batch = sectors.batchAt(at);
             if (batch == null) {
-                Path file = files.directory().resolve(SegmentDirectory.nameOf(extent.segment()));
-                throw new DamagedStoreException(file, at, "a batch is no longer as it was written", null);
+                throw damage(extent.segment(), at);
             }
             batch.replay(collector);
             at = batch.end();

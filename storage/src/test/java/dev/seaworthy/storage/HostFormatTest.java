@@ -23,20 +23,27 @@ class HostFormatTest {
     Path home;
 
     @Test
-    void onlyANewDirectoryGetsPacksSoThatAnEarlierReleaseCanStillOpenItsOwn() throws IOException {
+    void directoryOfAnEarlierReleaseKeepsItsFormatSoThatThatReleaseCanStillOpenIt() throws IOException {
         HostDirectory.init(
                 home,
                 IDENTITY,
                 Configuration.NONE,
+                LogStoreKind.SEGMENTS,
                 (store, slots) -> SharedLog.init(store, slots, SELF, Configuration.NONE));
-        assertEquals(PackedStore.PACK_BYTES_MAX, packBytesMax());
+        LogMigration.migrate(home, LogStoreKind.LEVELDB);
 
-        byte[] released =
-                IdentityFile.withChecksum("seaworthy data directory\nformat 4\ncluster 42\nnode 1\ndisk 10\n");
-        Files.write(home.resolve("identity"), released);
-
+        assertArrayEquals(released(4), Files.readAllBytes(home.resolve("identity")));
         assertEquals(0, packBytesMax());
-        assertArrayEquals(released, Files.readAllBytes(home.resolve("identity")));
+        assertArrayEquals(released(4), Files.readAllBytes(home.resolve("identity")));
+
+        Files.write(home.resolve("identity"), released(6));
+        assertEquals(PackedStore.PACK_BYTES_MAX, packBytesMax());
+        assertArrayEquals(released(6), Files.readAllBytes(home.resolve("identity")));
+    }
+
+    private static byte[] released(int format) {
+        return IdentityFile.withChecksum(
+                "seaworthy data directory\nformat " + format + "\ncluster 42\nnode 1\ndisk 10\n");
     }
 
     private int packBytesMax() {

@@ -11,6 +11,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.group.StoppedHost;
+import dev.seaworthy.storage.log.MultiplexedStore;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,11 +65,17 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                             new byte[0],
                             new byte[] {(byte) 0xFF},
                             (key, value) -> progress.add("reading the log", value.length));
-            return files.verdict();
+            return MultiplexedStore.skippedDamageOf(files.store())
+                    .map(HostStorageReport::damaged)
+                    .orElse(files.verdict());
         } catch (DamagedStoreException e) {
-            return new Verdict.Damaged(
-                    1, 0, "the log's folder " + e.reason() + "; the host rebuilds it once it has met that part");
+            return damaged(e.reason());
         }
+    }
+
+    private static Verdict damaged(String reason) {
+        return new Verdict.Damaged(
+                1, 0, "the log's folder " + reason + "; the host rebuilds it once it has met that part");
     }
 
     /** A host starts with any replica lost but the catalog's. */

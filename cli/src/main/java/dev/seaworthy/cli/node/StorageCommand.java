@@ -16,6 +16,7 @@ import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.PrintWriter;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy storage}: looks into a node's data directory, or moves its log to another store. */
 @Command(
         name = "storage",
-        description = "Examine the data directory of a stopped node or host, or migrate or upgrade a node's log.",
+        description = "Examine the data directory of a stopped node or host, or migrate or upgrade its log.",
         footer = "0 clean or torn, 1 damaged or amnesia, 2 bad usage, not a data directory, or in use.")
 public final class StorageCommand implements Runnable {
     private static final String ONE_GROUP = "On a host: only this group, in detail; 0 is the catalog.";
@@ -102,8 +103,11 @@ public final class StorageCommand implements Runnable {
                     : " was moved from " + before.word() + " to " + target.word();
             PrintWriter out = spec.commandLine().getOut();
             out.println("The log of " + directory + outcome + ".");
-            if (DataDirectory.hasUnpackedLog(directory)) {
-                out.println("Once you need no rollback to 0.3.0, `seaworthy storage upgrade` makes it faster.");
+            if (HostDirectory.isOfHost(directory)
+                    ? LogFolder.ofHost(directory).isOutdated()
+                    : DataDirectory.hasUnpackedLog(directory)) {
+                out.println("Once you need no rollback to " + lastReleaseOfOldFormat(directory)
+                        + ", `seaworthy storage upgrade` makes it faster.");
             }
             return ExitCode.CLEAN;
         } catch (StoreException e) {
@@ -115,13 +119,14 @@ public final class StorageCommand implements Runnable {
             name = "upgrade",
             mixinStandardHelpOptions = true,
             description =
-                    "Give a log in LevelDB the faster format of new nodes, which 0.3.0 and earlier releases refuse.",
+                    "Give a log in LevelDB the faster format of new data, which rules out a rollback to 0.3.0, and for a host to 0.5.0.",
             footer = "0 the log has the newest format, 2 bad usage, or the data is in use, is damaged or cannot be "
                     + "written.")
     int upgrade(@Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         try {
             String outcome = LogMigration.upgradeFormat(directory)
-                    ? " now has the faster format, which 0.3.0 and earlier releases refuse."
+                    ? " now has the faster format, which " + lastReleaseOfOldFormat(directory)
+                            + " and earlier releases refuse."
                     : " has the newest format already.";
             PrintWriter out = spec.commandLine().getOut();
             out.println("The log of " + directory + outcome);
@@ -167,6 +172,10 @@ public final class StorageCommand implements Runnable {
         }
     }
 
+    private static String lastReleaseOfOldFormat(Path directory) {
+        return HostDirectory.isOfHost(directory) ? "0.5.0" : "0.3.0";
+    }
+
     private Findings examine(
             Path directory, Long groupId, boolean contents, ByteProgress progress, StateReport states) {
         try {
@@ -196,9 +205,13 @@ public final class StorageCommand implements Runnable {
         if (contents) {
             report.replicas().replaceAll(states::verify);
         }
+        String logStore = LogFolder.ofHost(directory).kind().word();
         return new Findings(
-                report.toJson(),
-                report::print,
+                report.toJson().put("logStore", logStore),
+                out -> {
+                    report.print(out);
+                    out.println("  log store " + logStore);
+                },
                 !report.verdict().opens() || report.verdict() instanceof Verdict.Damaged,
                 report.replicas().values().stream().anyMatch(StorageCommand::isRecovering));
     }

@@ -150,7 +150,7 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
                             drafts.put(self.nodeId(), directory);
                         }
                         if (hosts) {
-                            RaftHost.format(directory, id, self, initial);
+                            RaftHost.format(directory, id, self, initial, logStoreOf(self));
                         } else {
                             formatMember(directory, id, self, initial);
                         }
@@ -167,8 +167,11 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
 
     /** Both kinds of log store meet every fault, in one cluster. */
     private static void formatMember(Path directory, long clusterId, Member self, Configuration initial) {
-        LogStoreKind logStore = self.nodeId() % 2 == 0 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB;
-        RaftNode.format(directory, clusterId, self, initial, logStore);
+        RaftNode.format(directory, clusterId, self, initial, logStoreOf(self));
+    }
+
+    private static LogStoreKind logStoreOf(Member self) {
+        return self.nodeId() % 2 == 0 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB;
     }
 
     private static AddressMap with(TreeMap<Long, HostPort> others, long node, HostPort address) {

@@ -43,7 +43,7 @@ class DegradedHostTest {
             cluster.execute(7, "add");
             cluster.stop(3);
             Path log = cluster.directory(3)
-                    .resolve("log")
+                    .resolve("log/db-000000")
                     .toFile()
                     .listFiles((folder, name) -> name.endsWith(".log"))[0]
                     .toPath();

@@ -143,7 +143,7 @@ final class GroupCluster implements AutoCloseable {
 
     /** Damages the command "tomorrow" in the files of a stopped host's log that have this suffix. */
     void flipMarkedEntry(long nodeId, String suffix) throws IOException {
-        try (Stream<Path> files = Files.list(directory(nodeId).resolve("log"))) {
+        try (Stream<Path> files = Files.walk(directory(nodeId).resolve("log"))) {
             for (Path file : files.filter(it -> it.toString().endsWith(suffix)).toList()) {
                 Files.writeString(file, Files.readString(file, ISO_8859_1).replace("tomorrow", "Tomorrow"), ISO_8859_1);
             }

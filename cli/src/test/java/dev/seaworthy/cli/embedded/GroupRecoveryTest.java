@@ -456,7 +456,7 @@ class GroupRecoveryTest {
     @Test
     void intactGroupCanBeSavedFromAHostWhoseLogCannotBeRebuilt() throws Exception {
         stopWithDeletedGroupAfterTheCatalog();
-        try (Stream<Path> files = Files.list(cluster.directory(1).resolve("log"))) {
+        try (Stream<Path> files = Files.walk(cluster.directory(1).resolve("log"))) {
             // The largest table begins with the catalog's entries.
             Path table = files.max(Comparator.comparingLong(
                             it -> it.toString().endsWith(".sst") ? it.toFile().length() : 0))

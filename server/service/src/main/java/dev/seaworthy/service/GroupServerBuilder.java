@@ -24,6 +24,7 @@ import dev.seaworthy.service.backup.AddressFile;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
 import dev.seaworthy.service.ops.OpsOptions;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.FormationDirectory;
@@ -76,11 +77,19 @@ public final class GroupServerBuilder {
     LongFunction<? extends StateMachine> inMemory;
     LongFunction<? extends DurableStateMachine.Factory> durable;
 
+    private LogStoreKind logStore = LogStoreKind.LEVELDB;
+
     GroupServerBuilder() {}
 
     /** The host's data directory. If it is empty or missing, {@link #start} creates the data. */
     public GroupServerBuilder directory(Path path) {
         settings.directory = Objects.requireNonNull(path, "path");
+        return this;
+    }
+
+    /** The store for the log of a new directory; LevelDB by default. An existing directory keeps its store. */
+    public GroupServerBuilder logStore(LogStoreKind kind) {
+        logStore = Objects.requireNonNull(kind, "kind");
         return this;
     }
 
@@ -395,8 +404,8 @@ public final class GroupServerBuilder {
                 !settings.joinOnly || settings.peers.size() > 1,
                 settings.directory + " holds no data, and there is no host to join: list one in hosts, or omit join()");
         FormationOptions formation = settings.formation("groups");
-        ClusterFormation.Formatter formatter =
-                (data, identity, initial) -> RaftHost.format(data, identity.clusterId(), identity.member(), initial);
+        ClusterFormation.Formatter formatter = (data, identity, initial) ->
+                RaftHost.format(data, identity.clusterId(), identity.member(), initial, logStore);
         try {
             if (settings.joinOnly) {
                 ClusterJoin.run(formation, settings.peerAddress(), formatter).ifPresent(refusal -> {

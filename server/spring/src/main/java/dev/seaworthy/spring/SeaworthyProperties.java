@@ -82,9 +82,10 @@ record SeaworthyProperties(
         apply("directory", directory, it -> server.directory(Path.of(it)), "Set it to the path of a directory.");
         apply("client-address", clientAddress, server::clientAddress, "Set it to host:port.");
         apply("request-timeout", requestTimeout, server::requestTimeout, "Set it to a duration such as 10s.");
-        if (logStore == LogStoreKind.SEGMENTS) {
-            throw new SetupException("A host keeps its log in LevelDB", "Remove seaworthy.log-store.");
-        } else if (!Boolean.TRUE.equals(join) && (replicasPerGroup() < 1 || replicasPerGroup() > hostCount())) {
+        if (logStore != null) {
+            server.logStore(logStore);
+        }
+        if (!Boolean.TRUE.equals(join) && (replicasPerGroup() < 1 || replicasPerGroup() > hostCount())) {
             throw new SetupException(
                     "seaworthy.replicas is invalid: " + replicas, "Set it to a number from 1 to that of the hosts.");
         }

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.disk;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.storage.log.MultiplexedStore;
 
 /** Supplies the disks of one run with backing stores. Used by one thread at a time. */
 @FunctionalInterface
@@ -13,7 +14,8 @@ public interface BackingStoreFactory {
     /** Every disk is also a segment store, on simulated files with faults that the seed draws. */
     static BackingStoreFactory segments(long seed) {
         KeyedRandom draws = new KeyedRandom(seed);
-        return (node, disk) -> new SegmentBackingStore(new DrawSequence(draws, RandomStream.SEGMENTS, node, disk));
+        return (node, disk) -> new SegmentBackingStore(
+                new DrawSequence(draws, RandomStream.SEGMENTS, node, disk), /* isShared= */ false);
     }
 
     /**
@@ -33,6 +35,21 @@ public interface BackingStoreFactory {
             case 0 -> segments(seed);
             case 2 -> packed(seed);
             default -> NONE;
+        };
+    }
+
+    /** The same for hosts, whose logs share the store. Chunks and steps are small, so that entries are copied often. */
+    static BackingStoreFactory ofHosts(long seed) {
+        KeyedRandom random = new KeyedRandom(seed);
+        return (node, disk) -> {
+            DrawSequence draws = new DrawSequence(random, RandomStream.SEGMENTS, node, disk);
+            MultiplexedStore.Limits limits =
+                    new MultiplexedStore.Limits(256 << draws.below(8), 64 << draws.below(6), 512L * draws.below(4));
+            return switch (draws.below(8)) {
+                case 0 -> new MultiplexedBackingStore(new SegmentBackingStore(draws, /* isShared= */ true), limits);
+                case 1 -> new MultiplexedBackingStore(new PackedBackingStore(0, 1024 << draws.below(5)), limits);
+                default -> null;
+            };
         };
     }
 

@@ -22,6 +22,7 @@ final class PackedBackingStore implements BackingStore {
 
     private OrderedStore opened;
 
+    /** @param packBytesMax 0 for the shared store of a host */
     PackedBackingStore(int packBytesMax, int databaseBytes) {
         this.databaseBytes = databaseBytes;
         this.packBytesMax = packBytesMax;
@@ -34,7 +35,12 @@ final class PackedBackingStore implements BackingStore {
         writes.clear();
         writes.add(0);
         try {
-            OrderedStore store = new RotatingStore(new SimDatabases(packs.open()), databaseBytes, packBytesMax);
+            SimDatabases databases = new SimDatabases(packs.open());
+            OrderedStore store = packBytesMax > 0
+                    ? new RotatingStore(databases, databaseBytes, packBytesMax)
+                    : RotatingStore.shared(databases, databaseBytes, () -> {
+                        throw new StoreException("it has lost batches without any damage");
+                    });
             opened = store;
             return new Opened(new PrefixedStore(store, new byte[0], batch -> write(store, batch)), new Verdict.Clean());
         } catch (StoreException e) {

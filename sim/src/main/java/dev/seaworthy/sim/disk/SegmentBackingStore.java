@@ -36,6 +36,7 @@ final class SegmentBackingStore implements BackingStore {
     private record Calls(int first, int last) {}
 
     private final DrawSequence draws;
+    private final boolean isShared;
     private final SimSegments files = new SimSegments();
 
     /** Since the store was last opened. */
@@ -46,7 +47,9 @@ final class SegmentBackingStore implements BackingStore {
     /** Null while no store is open, and after a failure of the open one. */
     private Counted usable;
 
-    SegmentBackingStore(DrawSequence draws) {
+    /** @param isShared whether it holds the logs of a host */
+    SegmentBackingStore(DrawSequence draws, boolean isShared) {
+        this.isShared = isShared;
         this.draws = draws;
     }
 
@@ -58,7 +61,7 @@ final class SegmentBackingStore implements BackingStore {
         files.setUsableBytes(draws.percent(20) ? SCARCE_BYTES : Long.MAX_VALUE);
         batches.clear();
         try {
-            SegmentStore store = isNew ? SegmentStore.create(files, options) : reopen(slots);
+            SegmentStore store = isNew ? SegmentStore.create(files, options, isShared) : reopen(slots);
             usable = new Counted(store, slots);
             return new Opened(usable, store.verdict());
         } catch (StoreException e) {
@@ -73,7 +76,7 @@ final class SegmentBackingStore implements BackingStore {
             }
             boolean needsOpening = files.endsWithFailedSync();
             int first = files.calls();
-            SegmentStore store = SegmentStore.open(files, slots, options);
+            SegmentStore store = openExisting(slots);
             // Until the opening is done, a batch whose sync has failed may be lost, but the simulated disk has kept it.
             int earliest = needsOpening ? files.calls() : first;
             if (draws.percent(50)) {
@@ -81,7 +84,11 @@ final class SegmentBackingStore implements BackingStore {
             }
             files.crash((int) draws.between(earliest, files.calls()), this::draw);
         }
-        return SegmentStore.open(files, slots, options);
+        return openExisting(slots);
+    }
+
+    private SegmentStore openExisting(SlotStore slots) {
+        return SegmentStore.open(files, options, isShared, scan -> scan.verify(slots));
     }
 
     private long draw(long bound, long what) {
@@ -158,7 +165,7 @@ final class SegmentBackingStore implements BackingStore {
 
         @Override
         public void write(WriteBatch batch, boolean sync) {
-            if (batches.size() >= OPENING_BATCHES && draws.chance(DAMAGE_CHECK_PPM)) {
+            if (!isShared && batches.size() >= OPENING_BATCHES && draws.chance(DAMAGE_CHECK_PPM)) {
                 SegmentDamageCheck.run(files, slots, options, draws);
             }
             append(batch);

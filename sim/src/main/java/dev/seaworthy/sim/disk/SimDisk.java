@@ -63,7 +63,12 @@ public final class SimDisk {
 
     /** An empty disk on which a write with sync is durable when it returns. */
     public static SimDisk withImmediateSyncs() {
-        return new SimDisk(false, null);
+        return withImmediateSyncs(null);
+    }
+
+    /** The same with an empty backing store; null for none. */
+    public static SimDisk withImmediateSyncs(BackingStore backingStore) {
+        return new SimDisk(false, backingStore);
     }
 
     /** An empty disk on which nothing is durable before {@link #syncThrough} is called. */

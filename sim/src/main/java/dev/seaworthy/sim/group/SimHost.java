@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.group.disk.SharedDisk;
@@ -81,7 +82,11 @@ public final class SimHost implements Node {
     }
 
     private void format(Member member, Configuration hosts) {
-        disk = new SharedDisk(hardware, member, hosts);
+        disk = new SharedDisk(
+                hardware,
+                member,
+                hosts,
+                BackingStoreFactory.ofHosts(world.scenario().seed()).create(id, member.diskId()));
         evidence = new EvidenceOracle(cluster, disk);
         lifeCycle = new LifeCycleOracle(cluster, disk, evidence::hadProof);
         applications = new HostApplications(cluster, this);

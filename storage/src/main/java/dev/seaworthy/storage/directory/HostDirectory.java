@@ -7,6 +7,7 @@ import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.FileBlobStore;
 import dev.seaworthy.storage.FileSlotStore;
 import dev.seaworthy.storage.Inspector;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
@@ -21,12 +22,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * The open files of a host of many groups, under an exclusive lock. They are those of a {@link DataDirectory} with
- * LevelDB; {@code dev.seaworthy.storage.group} defines their contents. Not part of the supported API.
+ * The open files of a host of many groups, under an exclusive lock. They are those of a {@link DataDirectory};
+ * {@code dev.seaworthy.storage.group} defines their contents. Not part of the supported API.
  *
- * @param verdict the verdict on LevelDB's files
+ * @param verdict the verdict on the files of the log
  * @param space how many bytes can be written before the store refuses a batch; thread safe
- * @param packBytesMax the size of packs of entries; 0 if the directory must stay readable for releases without them
+ * @param packBytesMax the size of packs of entries; 0 if the directory's format has none
  */
 public record HostDirectory(
         DirectoryLock lock,
@@ -44,9 +45,14 @@ public record HostDirectory(
      * @param log initializes the empty stores
      */
     public static void init(
-            Path path, StoreIdentity identity, Configuration hosts, BiConsumer<OrderedStore, SlotStore> log) {
+            Path path,
+            StoreIdentity identity,
+            Configuration hosts,
+            LogStoreKind kind,
+            BiConsumer<OrderedStore, SlotStore> log) {
         IdentityFile.requireAmong(path, identity, hosts);
-        DirectoryInitializer.init(LogFolder.ofHost(path), IdentityFile.encodeHost(identity), log);
+        LogFolder folder = LogFolder.ofNewHost(path, kind);
+        DirectoryInitializer.init(folder, folder.encode(identity), log);
     }
 
     /** Like {@link DataDirectory#identityOf}. */
@@ -90,7 +96,7 @@ public record HostDirectory(
     }
 
     private static int packBytesOf(Path path) {
-        return IdentityFile.isOfPackedHost(IdentityFile.read(path)) ? PackedStore.PACK_BYTES_MAX : 0;
+        return LogFolder.ofHost(path).hasPackedLogs() ? PackedStore.PACK_BYTES_MAX : 0;
     }
 
     /** Opens the files. Throws as {@link DataDirectory#open} does. */

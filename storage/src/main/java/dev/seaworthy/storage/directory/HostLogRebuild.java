@@ -1,7 +1,6 @@
 package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
@@ -15,8 +14,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Replaces the LevelDB store of a host by a copy, and sets the old one aside. It can be interrupted at any time: the
- * file {@code rebuild-log} stays until the end. The directory must be locked. Internal: not part of the supported API.
+ * Replaces the store of a host by a copy, and sets the old one aside. It can be interrupted at any time: the file
+ * {@code rebuild-log} stays until the end. The directory must be locked. Internal: not part of the supported API.
  */
 public final class HostLogRebuild {
     private static final String REQUEST = "rebuild-log";
@@ -37,6 +36,10 @@ public final class HostLogRebuild {
         }
     }
 
+    public static Path requestIn(Path data) {
+        return data.resolve(REQUEST);
+    }
+
     /** Whether {@link #run} is due. */
     public static boolean isRequested(Path data) {
         return Files.exists(data.resolve(REQUEST));
@@ -54,7 +57,7 @@ public final class HostLogRebuild {
             Path log = logOf(data);
             Directories.delete(copyOf(log));
             try (damaged) {
-                writeCopy(copyOf(log), copy);
+                writeCopy(LogFolder.ofHost(data), copyOf(log), copy);
             } catch (StoreException e) {
                 Directories.delete(copyOf(log));
                 throw e;
@@ -73,14 +76,14 @@ public final class HostLogRebuild {
         }
     }
 
-    private static void writeCopy(Path folder, Consumer<OrderedStore> copy) {
+    private static void writeCopy(LogFolder log, Path folder, Consumer<OrderedStore> copy) {
         String written;
-        try (OrderedStore target = LevelDbStore.create(folder)) {
+        try (OrderedStore target = log.createIn(folder)) {
             copy.accept(target);
             written = BatchCopier.digestOf(target);
         }
         BatchCopier.verify(written, () -> {
-            try (OrderedStore target = LevelDbStore.open(folder)) {
+            try (OrderedStore target = log.openIntactIn(folder)) {
                 return BatchCopier.digestOf(target);
             }
         });
@@ -115,7 +118,12 @@ public final class HostLogRebuild {
 
     /** The folder may be a link to another disk. */
     public static Path logOf(Path data) throws IOException {
-        Path log = Layout.logIn(data, LogStoreKind.LEVELDB);
+        return logOf(data, LogFolder.ofHost(data).kind());
+    }
+
+    /** The same for any data directory. */
+    public static Path logOf(Path data, LogStoreKind kind) throws IOException {
+        Path log = Layout.logIn(data, kind);
         return Files.isSymbolicLink(log) ? data.resolve(Files.readSymbolicLink(log)) : log;
     }
 

@@ -33,16 +33,22 @@ public final class IdentityFile {
     private static final int CUSTOM_FORMAT = 3;
 
     /** The format of a {@link HostDirectory} with one record per entry, as 0.3.0 made. */
-    private static final int HOST_FORMAT = 4;
+    static final int HOST_FORMAT = 4;
 
     /** The format of a data directory whose log is a {@link PackedStore} on LevelDB. */
     static final int PACKED_FORMAT = 5;
 
     /** The format of a {@link HostDirectory} in which each log is a {@link PackedStore}. */
-    private static final int PACKED_HOST_FORMAT = 6;
+    static final int PACKED_HOST_FORMAT = 6;
 
     /** The format of a data directory whose log is a {@link RotatingStore} on LevelDB. */
     static final int ROTATING_FORMAT = 7;
+
+    /** The format of a {@link HostDirectory} with a {@code MultiplexedStore} on a {@link RotatingStore}. */
+    static final int ROTATING_HOST_FORMAT = 8;
+
+    /** The format of a {@link HostDirectory} with a {@code MultiplexedStore} on segment files. */
+    static final int SEGMENTS_HOST_FORMAT = 9;
 
     private static final Pattern STORE = Pattern.compile("store (" + CustomLogFolder.NAME + ")\n\\z");
     private static final Pattern TEXT = Pattern.compile(
@@ -73,20 +79,19 @@ public final class IdentityFile {
         return encode(identity, CUSTOM_FORMAT, "store " + store + "\n");
     }
 
-    static byte[] encodeHost(StoreIdentity identity) {
-        return encode(identity, PACKED_HOST_FORMAT, "");
-    }
-
     static int formatOf(byte[] content) {
         return Integer.parseInt(verified(content).group(2));
     }
 
     static boolean isOfHost(byte[] content) {
-        return formatOf(content) == HOST_FORMAT || isOfPackedHost(content);
+        return isHostFormat(formatOf(content));
     }
 
-    static boolean isOfPackedHost(byte[] content) {
-        return formatOf(content) == PACKED_HOST_FORMAT;
+    static boolean isHostFormat(int format) {
+        return format == HOST_FORMAT
+                || format == PACKED_HOST_FORMAT
+                || format == ROTATING_HOST_FORMAT
+                || format == SEGMENTS_HOST_FORMAT;
     }
 
     /** Whether the log is in LevelDB, and must stay readable for releases that know no packs. */
@@ -129,7 +134,7 @@ public final class IdentityFile {
             }
         }
         throw new StoreException("the data directory has format " + format
-                + " while this release knows only 1 to 7: it was written by a newer release, run that one");
+                + " while this release knows only 1 to 9: it was written by a newer release, run that one");
     }
 
     /** The name of the custom log store, if there is one. */

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.directory;
 
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DiskFullException;
@@ -18,7 +19,9 @@ import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
+import dev.seaworthy.storage.log.FileLossVerdicts;
 import dev.seaworthy.storage.log.HeadRecords;
+import dev.seaworthy.storage.log.MultiplexedStore;
 import dev.seaworthy.storage.log.PackedStore;
 import dev.seaworthy.storage.rotation.LevelDbSequence;
 import dev.seaworthy.storage.rotation.RotatingStore;
@@ -36,10 +39,12 @@ import java.util.function.LongSupplier;
  * made and opened.
  *
  * @param data the data directory
- * @param format that of a member's directory with such a store, see {@link StoreIdentity}
+ * @param format that of a directory with such a store, see {@link StoreIdentity}
  */
 public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions levelDb, SegmentOptions segments)
         implements LogLocation {
+    private static final String LOST_DATABASE = "the newest database of the log has lost its first batch";
+
     /** An open store, which the caller has to close, and the verdict on its files. */
     public record OpenedStore(OrderedStore store, Verdict verdict) {}
 
@@ -70,26 +75,77 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
     }
 
     /** The store that the groups of a host share. */
-    static LogFolder ofHost(Path data) {
-        return unpacked(data, LogStoreKind.LEVELDB);
+    public static LogFolder ofHost(Path data) {
+        int format = IdentityFile.formatOf(IdentityFile.read(data));
+        LogStoreKind kind = format == IdentityFile.SEGMENTS_HOST_FORMAT ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB;
+        return new LogFolder(data, kind, format, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
+    /** The same in the newest format of a kind. */
+    static LogFolder ofNewHost(Path data, LogStoreKind kind) {
+        return new LogFolder(data, kind)
+                .withFormat(
+                        kind == LogStoreKind.LEVELDB
+                                ? IdentityFile.ROTATING_HOST_FORMAT
+                                : IdentityFile.SEGMENTS_HOST_FORMAT);
+    }
+
+    private LogFolder withFormat(int other) {
+        return new LogFolder(data, kind, other, levelDb, segments);
+    }
+
+    public boolean isOfHost() {
+        return IdentityFile.isHostFormat(format);
+    }
+
+    /** The same log in the newest format of its kind. */
+    public LogFolder upgraded() {
+        return isOfHost() ? ofNewHost(data, kind) : new LogFolder(data, kind);
+    }
+
+    /** The same log in the oldest format of another kind. */
+    public LogFolder migratedTo(LogStoreKind other) {
+        if (!isOfHost()) {
+            return unpacked(data, other);
+        }
+        LogFolder newest = ofNewHost(data, other);
+        return other == LogStoreKind.LEVELDB ? newest.withFormat(IdentityFile.HOST_FORMAT) : newest;
     }
 
     /** Whether its kind of store has a newer format. */
     public boolean isOutdated() {
-        return format != IdentityFile.newestFormatOf(kind);
+        return format != upgraded().format;
     }
 
-    private OrderedStore inFormat(Function<Path, LevelDbStore> opener) {
+    /** Whether each log of a host is a {@link PackedStore}. */
+    public boolean hasPackedLogs() {
+        return format == IdentityFile.PACKED_HOST_FORMAT;
+    }
+
+    private OrderedStore inFormat(Path folder, Function<Path, LevelDbStore> opener, Runnable onLoss) {
+        // A database ends before its write buffer is full, so it needs no table and no compaction.
+        long databaseBytes = levelDb.writeBufferBytes() / 4 * 3L;
         return switch (format) {
-            case StoreIdentity.FORMAT -> opener.apply(path());
-            case IdentityFile.PACKED_FORMAT -> new PackedStore(opener.apply(path()));
-            // A database ends before its write buffer is full, so it needs no table and no compaction.
+            case StoreIdentity.FORMAT, IdentityFile.HOST_FORMAT, IdentityFile.PACKED_HOST_FORMAT ->
+                opener.apply(folder);
+            case IdentityFile.PACKED_FORMAT -> new PackedStore(opener.apply(folder));
+            case IdentityFile.ROTATING_HOST_FORMAT ->
+                new MultiplexedStore(
+                        RotatingStore.shared(
+                                LevelDbSequence.inSubfolders(folder, levelDb, opener), databaseBytes, onLoss),
+                        MultiplexedStore.Limits.DEFAULT);
             default ->
                 new RotatingStore(
-                        new LevelDbSequence(path(), levelDb, opener),
-                        levelDb.writeBufferBytes() / 4 * 3L,
-                        PackedStore.PACK_BYTES_MAX);
+                        new LevelDbSequence(folder, levelDb, opener), databaseBytes, PackedStore.PACK_BYTES_MAX);
         };
+    }
+
+    private OrderedStore inFormat(SegmentStore store) {
+        return isOfHost() ? new MultiplexedStore(store, MultiplexedStore.Limits.DEFAULT) : store;
+    }
+
+    private static void refuseLoss() {
+        throw new AmnesiaException(LOST_DATABASE);
     }
 
     private static Verdict worse(Verdict one, Verdict other) {
@@ -103,9 +159,14 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
 
     @Override
     public OrderedStore create() {
+        return createIn(path());
+    }
+
+    OrderedStore createIn(Path folder) {
         return switch (kind) {
-            case LEVELDB -> inFormat(directory -> LevelDbStore.create(directory, levelDb));
-            case SEGMENTS -> SegmentStore.create(SegmentDirectory.create(path()), segments);
+            case LEVELDB ->
+                inFormat(folder, directory -> LevelDbStore.create(directory, levelDb), LogFolder::refuseLoss);
+            case SEGMENTS -> inFormat(SegmentStore.create(SegmentDirectory.create(folder), segments, isOfHost()));
         };
     }
 
@@ -114,17 +175,20 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
         return switch (kind) {
             case LEVELDB -> {
                 List<Verdict> verdicts = new ArrayList<>();
-                OrderedStore store = inFormat(directory -> {
-                    LevelDbLogFiles files = openLevelDb(directory, slots);
-                    verdicts.add(files.verdict());
-                    return files.store();
-                });
+                OrderedStore store = inFormat(
+                        path(),
+                        directory -> {
+                            LevelDbLogFiles files = openLevelDb(directory, slots);
+                            verdicts.add(files.verdict());
+                            return files.store();
+                        },
+                        () -> verdicts.add(FileLossVerdicts.recordLoss(LOST_DATABASE, slots)));
                 yield new OpenedStore(store, verdicts.stream().reduce(new Verdict.Clean(), LogFolder::worse));
             }
             case SEGMENTS -> {
-                SegmentStore store =
-                        SegmentStore.open(SegmentDirectory.open(path()), segments, scan -> verify(scan, slots));
-                yield new OpenedStore(store, store.verdict());
+                SegmentStore store = SegmentStore.open(
+                        SegmentDirectory.open(path()), segments, isOfHost(), scan -> verify(scan, slots));
+                yield new OpenedStore(inFormat(store), store.verdict());
             }
         };
     }
@@ -158,8 +222,8 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
     }
 
     /** Closing a hole rewrites the log. If that cannot save the replica, restoring the file still can. */
-    private static Verdict verify(SegmentScan scan, SlotStore slots) {
-        if (scan.hasHole()) {
+    private Verdict verify(SegmentScan scan, SlotStore slots) {
+        if (scan.hasHole() && !isOfHost()) {
             HeadRecords head = new HeadRecords();
             scan.index().records().forEach(head::pair);
             head.requireComplete();
@@ -169,9 +233,15 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
 
     @Override
     public OrderedStore openIntact() {
+        return openIntactIn(path());
+    }
+
+    OrderedStore openIntactIn(Path folder) {
         return switch (kind) {
-            case LEVELDB -> inFormat(directory -> LevelDbStore.open(directory, levelDb));
-            case SEGMENTS -> SegmentStore.open(SegmentDirectory.open(path()), segments, SegmentScan::requireIntact);
+            case LEVELDB -> inFormat(folder, directory -> LevelDbStore.open(directory, levelDb), LogFolder::refuseLoss);
+            case SEGMENTS ->
+                inFormat(SegmentStore.open(
+                        SegmentDirectory.open(folder), segments, isOfHost(), SegmentScan::requireIntact));
         };
     }
 

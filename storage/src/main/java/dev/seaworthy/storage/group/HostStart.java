@@ -1,11 +1,13 @@
 package dev.seaworthy.storage.group;
 
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.DirectoryStartup;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.directory.HostLogRebuild;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.StorageWorkers;
@@ -32,7 +34,7 @@ public record HostStart(Path data, StoreIdentity identity, String runtime, Stora
     /** Throws as {@link HostDirectory#open} does. */
     public Opened run() {
         Opened opened = RebuildPolicy.open(this, this);
-        DirectoryStartup.logWarnings(data, /* usesLevelDb= */ true, listener::onWarning);
+        DirectoryStartup.logWarnings(data, LogFolder.ofHost(data).kind() == LogStoreKind.LEVELDB, listener::onWarning);
         return opened;
     }
 

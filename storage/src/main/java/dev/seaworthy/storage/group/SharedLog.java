@@ -23,8 +23,10 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.MultiplexedStore;
 import dev.seaworthy.storage.log.PackedStore;
 import dev.seaworthy.storage.log.PointReadFallback;
+import dev.seaworthy.storage.records.LogId;
 import dev.seaworthy.storage.thread.LogScheduler;
 import dev.seaworthy.storage.thread.ReplicaLogQueue;
 import java.nio.ByteBuffer;
@@ -61,14 +63,14 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 public final class SharedLog implements LogScheduler.Store {
-    private static final byte LOG = 'G';
+    private static final byte LOG = LogId.KIND;
     private static final byte REGISTRY = 'R';
     private static final byte SLOTS = 'S';
     private static final byte[] HOST_RECORD = {'V'};
     private static final byte[] NOTHING = {};
     private static final byte[] AFTER_ALL = {(byte) 0xFF};
     private static final int LOGS_FREED_PER_COMMIT_MAX = 4;
-    private static final int PREFIX_BYTES = 1 + 2 * Long.BYTES;
+    private static final int PREFIX_BYTES = LogId.PREFIX_BYTES;
 
     private final OrderedStore store;
     private final Member self;
@@ -84,6 +86,7 @@ public final class SharedLog implements LogScheduler.Store {
         this.self = self;
         this.journal = journal;
         this.counters = counters;
+        hasDamagedBlock = MultiplexedStore.skippedDamageOf(store).isPresent();
     }
 
     /**

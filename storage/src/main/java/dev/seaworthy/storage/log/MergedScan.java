@@ -8,6 +8,9 @@ import java.util.NavigableMap;
 
 /** The scan of a store that keeps log entries by their index, and all other records in memory. */
 public final class MergedScan {
+    /** Each file of such a store begins with a copy of the records. With many logs, files grow to this multiple. */
+    public static final int FILE_BYTES_PER_RECORD_BYTE = 4;
+
     /** The entries of such a store. */
     public interface EntrySource {
         /** Visits those from {@code first} up to {@code end}, exclusive. */

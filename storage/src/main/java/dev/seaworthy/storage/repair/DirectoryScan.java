@@ -13,6 +13,8 @@ import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.leveldb.LevelDbPairs;
 import dev.seaworthy.storage.leveldb.LevelDbTruncator;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
+import dev.seaworthy.storage.records.ChunkRecord;
+import dev.seaworthy.storage.records.LogId;
 import dev.seaworthy.storage.records.PackRecord;
 import dev.seaworthy.storage.segment.Sectors;
 import dev.seaworthy.storage.segment.SegmentBatch;
@@ -55,15 +57,17 @@ final class DirectoryScan {
     }
 
     DirectoryScan(Path data) throws IOException {
-        Path log = HostLogRebuild.logOf(data);
         for (Path folder : Folders.list(data)) {
             if (LOG_FOLDER.matcher(SetAside.originalName(folder)).matches()) {
                 addLog(folder, !SetAside.is(folder));
             }
         }
-        if (!log.equals(Layout.logIn(data, LogStoreKind.LEVELDB))) {
-            for (Path earlier : SetAside.copiesOf(log)) {
-                addLog(earlier, false);
+        for (LogStoreKind kind : LogStoreKind.values()) {
+            Path log = HostLogRebuild.logOf(data, kind);
+            if (!log.equals(Layout.logIn(data, kind))) {
+                for (Path earlier : SetAside.copiesOf(log)) {
+                    addLog(earlier, false);
+                }
             }
         }
         Folders.list(data.resolve(Layout.SNAPSHOTS)).forEach(this::addSnapshot);
@@ -137,13 +141,15 @@ final class DirectoryScan {
     private Path addLogFile(Path file, boolean isInLiveFolder) throws IOException {
         Matcher segment = SEGMENT.matcher(file.getFileName().toString());
         if (segment.matches()) {
-            addSegment(file, Long.parseLong(segment.group(1)));
+            addSegment(file, Long.parseLong(segment.group(1)), isInLiveFolder && segment.group(2) == null);
         }
         boolean isLive = isInLiveFolder && !LevelDbTruncator.isCutOff(file);
         LevelDbPairs.visit(file, (key, value, location) -> {
             ByteBuffer prefix = ByteBuffer.wrap(SharedLog.logPrefixOf(key).orElse(new byte[0]));
             byte[] own = Arrays.copyOfRange(key, prefix.limit(), key.length);
-            if (KeyLayout.isEntryKey(own)) {
+            if (KeyLayout.isEntryKey(key) && ChunkRecord.resembles(value)) {
+                addChunk(KeyLayout.indexOf(key), value, isLive, () -> read(file, location));
+            } else if (KeyLayout.isEntryKey(own)) {
                 FoundReplica replica = prefix.hasRemaining()
                         ? replica(prefix.getLong(1), prefix.getLong(1 + Long.BYTES))
                         : replica(MEMBER, MEMBER);
@@ -153,6 +159,19 @@ final class DirectoryScan {
             }
         });
         return file;
+    }
+
+    private void addChunk(long number, byte[] chunk, boolean isLive, Read<byte[]> again) {
+        if (ChunkRecord.isIntact(number, chunk)) {
+            for (LogId log : ChunkRecord.logsOf(chunk)) {
+                FoundReplica replica = replica(log.groupId(), log.replicaId());
+                replica.hasLiveEntries |= isLive;
+                replica.entries.add(ChunkRecord.recordsOf(chunk, log), () -> {
+                    byte[] read = again.run();
+                    return ChunkRecord.isIntact(number, read) ? ChunkRecord.recordsOf(read, log) : new TreeMap<>();
+                });
+            }
+        }
     }
 
     private static byte[] read(Path file, LevelDbPairs.Location location) throws IOException {
@@ -169,16 +188,38 @@ final class DirectoryScan {
         return records;
     }
 
-    private void addSegment(Path file, long number) throws IOException {
+    private void addSegment(Path file, long number, boolean isLive) throws IOException {
         Sectors sectors = readSectors(file, number, 0, Sectors.pageEnd(Math.toIntExact(Files.size(file))));
         for (SegmentBatch batch = sectors.batchFrom(0); batch != null; batch = sectors.batchFrom(batch.end())) {
             int from = batch.offset();
             int to = batch.end();
+            batch.replay(new SegmentBatch.Changes() {
+                @Override
+                public void value(long index, byte[] bytes, int start, int end) {
+                    int offset = Sectors.offsetOf(from, start);
+                    addChunk(
+                            index,
+                            Arrays.copyOfRange(bytes, start, end),
+                            isLive,
+                            () -> readPart(file, number, offset, end - start));
+                }
+            });
+            SortedMap<Long, byte[]> records = recordsOf(batch);
+            records.values().removeIf(ChunkRecord::resembles);
             replica(MEMBER, MEMBER)
                     .entries
                     .add(
-                            recordsOf(batch),
+                            records,
                             () -> recordsOf(readSectors(file, number, from, to).batchAt(from)));
+        }
+    }
+
+    private static byte[] readPart(Path file, long number, int offset, int bytes) throws IOException {
+        try (RandomFile in = RandomFile.forReading(file)) {
+            return Sectors.readPart(number, offset, bytes, (at, into) -> {
+                in.read(at, into, 0, into.length);
+                return into;
+            });
         }
     }
 

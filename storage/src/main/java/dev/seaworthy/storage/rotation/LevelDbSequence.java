@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The LevelDB databases in a log's folder. Number 0 is the folder itself, so a single database is a sequence, too. The
- * others are the subfolders {@code db-NUMBER}.
+ * The LevelDB databases in a log's folder. They are the subfolders {@code db-NUMBER}. For a member, number 0 is the
+ * folder itself, so a single database is a sequence, too.
  *
  * <p>While a database is being created, the file {@code db-NUMBER.incomplete} exists. That tells the remains of a crash
  * from damage.
@@ -43,6 +43,7 @@ public final class LevelDbSequence implements DatabaseSequence {
             Pattern.compile("(CURRENT|LOCK|LOG(\\.old)?|MANIFEST-\\d+|\\d+\\.(log|sst|dbtmp))(\\.spare)?");
 
     private final Path folder;
+    private final boolean includesFolder;
     private final LevelDbOptions options;
     private final Function<Path, LevelDbStore> opener;
     private final TreeMap<Long, LevelDbStore> open = new TreeMap<>();
@@ -52,13 +53,25 @@ public final class LevelDbSequence implements DatabaseSequence {
 
     /** @param opener opens the database in a directory */
     public LevelDbSequence(Path folder, LevelDbOptions options, Function<Path, LevelDbStore> opener) {
+        this(folder, true, options, opener);
+    }
+
+    /** A sequence that ignores a database in the folder itself: the earlier format of a host cannot be continued. */
+    public static LevelDbSequence inSubfolders(
+            Path folder, LevelDbOptions options, Function<Path, LevelDbStore> opener) {
+        return new LevelDbSequence(folder, false, options, opener);
+    }
+
+    private LevelDbSequence(
+            Path folder, boolean includesFolder, LevelDbOptions options, Function<Path, LevelDbStore> opener) {
+        this.includesFolder = includesFolder;
         this.folder = folder;
         this.options = options;
         this.opener = opener;
     }
 
     private Path directoryOf(long number) {
-        return number == 0 ? folder : folder.resolve(String.format(Locale.ROOT, "db-%06d", number));
+        return number == 0 && includesFolder ? folder : folder.resolve(String.format(Locale.ROOT, "db-%06d", number));
     }
 
     private static Path markerOf(Path directory) {
@@ -78,7 +91,7 @@ public final class LevelDbSequence implements DatabaseSequence {
                 Matcher name = Layout.DATABASE.matcher(path.getFileName().toString());
                 if (name.matches() && !Files.exists(markerOf(path))) {
                     numbers.add(Long.parseLong(name.group(1)));
-                } else if (isOwnFile(path)) {
+                } else if (includesFolder && isOwnFile(path)) {
                     numbers.add(0L);
                 }
             }
@@ -90,7 +103,7 @@ public final class LevelDbSequence implements DatabaseSequence {
 
     @Override
     public OrderedStore open(long number) {
-        if (number > 0) {
+        if (!directoryOf(number).equals(folder)) {
             // A store would unpack it beside its own directory.
             NativeLibrary.ensureUnpacked(folder.toAbsolutePath().resolveSibling("native"));
         }
@@ -197,18 +210,27 @@ public final class LevelDbSequence implements DatabaseSequence {
             for (Path file : list(directory)) {
                 if (isOwnFile(file)) {
                     Files.delete(file);
-                } else if (number > 0) {
+                } else if (!directory.equals(folder)) {
                     Files.move(
                             file,
                             folder.resolve(directory.getFileName() + "." + file.getFileName()),
                             StandardCopyOption.REPLACE_EXISTING);
                 }
             }
-            if (number > 0) {
+            if (!directory.equals(folder)) {
                 Files.delete(directory);
             }
         } catch (IOException | UncheckedIOException e) {
             throw failure("the database in " + directory + " could not be deleted", e);
+        }
+    }
+
+    /** Deletes all databases except the one in the folder itself. */
+    public static void deleteSubfolders(Path folder) throws IOException {
+        for (Path path : list(folder)) {
+            if (Layout.DATABASE.matcher(path.getFileName().toString()).lookingAt()) {
+                Directories.delete(path);
+            }
         }
     }
 

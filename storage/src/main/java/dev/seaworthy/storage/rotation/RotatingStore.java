@@ -34,7 +34,8 @@ import java.util.TreeSet;
  * </ul>
  *
  * <p>It holds any keys below {@link KeyLayout#AFTER_ALL}, but suits only those of a log: all records except entries are
- * kept in memory. Used by one thread at a time; must not be written from within a scan.
+ * kept in memory. A host puts a {@code MultiplexedStore} on a {@link #shared} one. Used by one thread at a time; must
+ * not be written from within a scan.
  */
 public final class RotatingStore implements OrderedStore {
     /** About what a change takes in LevelDB's memory beyond its key and value. */
@@ -42,6 +43,9 @@ public final class RotatingStore implements OrderedStore {
 
     /** A batch may store the range of every database, so in a very long log their size doubles after so many. */
     private static final int DATABASES_PER_SIZE = 16;
+
+    /** The same for a shared store, whose ranges change once in many batches. */
+    private static final int SHARED_DATABASES_PER_SIZE = 256;
 
     /** More unneeded databases than this are worth a rotation before the newest one is full. */
     private static final int UNNEEDED_DATABASES_MAX = 4;
@@ -57,6 +61,9 @@ public final class RotatingStore implements OrderedStore {
     private final int packBytesMax;
     private final NavigableSet<Long> existing;
 
+    /** Null unless the store is {@link #shared}. */
+    private final Runnable onLoss;
+
     /** The older databases that still have their write buffers, because a rotation was refused halfway. */
     private final NavigableSet<Long> unsealed = new TreeSet<>();
 
@@ -66,7 +73,7 @@ public final class RotatingStore implements OrderedStore {
     private final TreeMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
 
     /** Replaced as a whole, because {@link #failure} reads it on any thread. */
-    private volatile NavigableMap<Long, PackedStore> open = new TreeMap<>();
+    private volatile NavigableMap<Long, OrderedStore> open = new TreeMap<>();
 
     private volatile StoreException backgroundFailure;
     private EntryRanges ranges = EntryRanges.NONE;
@@ -78,6 +85,12 @@ public final class RotatingStore implements OrderedStore {
     private long newest;
     private long newestBytes;
     private long newestBytesAtDeletion;
+
+    /** What a rotation has to copy. */
+    private long recordBytes;
+
+    /** Why the records could not be loaded, so that they are read from the newest database; otherwise null. */
+    private DamagedStoreException damage;
 
     /** The newest database has no valid entry below this index. */
     private long newestFrom = Long.MAX_VALUE;
@@ -93,6 +106,25 @@ public final class RotatingStore implements OrderedStore {
      * @throws AmnesiaException if one of them is missing
      */
     public RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax) {
+        this(sequence, databaseBytes, packBytesMax, null);
+    }
+
+    /**
+     * Opens a store with the records of many logs, and without packs. Damage to the records must not cost all logs:
+     *
+     * <ul>
+     *   <li>If the newest database has lost its first batch, the store continues from the end of the one before.
+     *   <li>If it has a damaged block, only the reads of that block fail. The store then never rotates.
+     * </ul>
+     *
+     * @param onLoss durably records that batches are lost
+     */
+    public static RotatingStore shared(DatabaseSequence sequence, long databaseBytes, Runnable onLoss) {
+        return new RotatingStore(sequence, databaseBytes, 0, onLoss);
+    }
+
+    private RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax, Runnable onLoss) {
+        this.onLoss = onLoss;
         this.sequence = sequence;
         this.databaseBytes = databaseBytes;
         this.packBytesMax = packBytesMax;
@@ -110,6 +142,25 @@ public final class RotatingStore implements OrderedStore {
     private void load() {
         OrderedStore database = add(newest, sequence.open(newest));
         byte[] record = database.get(EntryRanges.KEY);
+        if (record == null && onLoss != null && existing.contains(newest - 1)) {
+            loadPrevious();
+        } else {
+            load(database, record);
+        }
+    }
+
+    /** All that the previous database names still exists, because the lost batch has named the same. */
+    private void loadPrevious() {
+        long lost = newest--;
+        OrderedStore database = add(newest, sequence.open(newest));
+        load(database, database.get(EntryRanges.KEY));
+        onLoss.run();
+        unsealed.add(newest);
+        newest = lost;
+        rotate();
+    }
+
+    private void load(OrderedStore database, byte[] record) {
         if (record == null && newest > 0) {
             throw new AmnesiaException("database " + newest + " of the log has lost its first batch");
         }
@@ -123,9 +174,21 @@ public final class RotatingStore implements OrderedStore {
         try {
             database.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, this::onLoaded);
         } catch (DamagedStoreException e) {
-            loadWithoutCompacted(database);
+            if (onLoss == null) {
+                loadWithoutCompacted(database);
+            } else {
+                loadWithoutRecords(e);
+            }
         }
         stored.ranges().forEach(range -> ranges = ranges.with(range));
+    }
+
+    private void loadWithoutRecords(DamagedStoreException cause) {
+        damage = cause;
+        records.clear();
+        newestFrom =
+                stored.ranges().stream().mapToLong(EntryRanges.Range::end).max().orElse(0);
+        ranges = EntryRanges.NONE.with(new EntryRanges.Range(newestFrom, Long.MAX_VALUE, newest));
     }
 
     /** Fails again unless the damaged block has only entries that the log no longer needs. */
@@ -151,6 +214,7 @@ public final class RotatingStore implements OrderedStore {
             ranges = ranges.with(new EntryRanges.Range(index, index + 1, newest));
         } else {
             records.put(key, value);
+            recordBytes += bytesOf(key, value);
         }
     }
 
@@ -159,9 +223,12 @@ public final class RotatingStore implements OrderedStore {
     }
 
     private OrderedStore add(long number, OrderedStore database) {
-        NavigableMap<Long, PackedStore> all = new TreeMap<>(open);
-        PackedStore replaced = all.get(number);
-        all.put(number, replaced == null ? new PackedStore(database, packBytesMax) : replaced.movedTo(database));
+        NavigableMap<Long, OrderedStore> all = new TreeMap<>(open);
+        if (all.get(number) instanceof PackedStore replaced) {
+            all.put(number, replaced.movedTo(database));
+        } else {
+            all.put(number, onLoss == null ? new PackedStore(database, packBytesMax) : database);
+        }
         open = all;
         return all.get(number);
     }
@@ -174,8 +241,9 @@ public final class RotatingStore implements OrderedStore {
     @Override
     public void write(WriteBatch batch, boolean sync) {
         change(() -> {
-            if (newestBytes >= databaseBytes << (neededOlder / DATABASES_PER_SIZE)
-                    || existing.size() - 1 - neededOlder > UNNEEDED_DATABASES_MAX) {
+            if (damage == null
+                    && (newestBytes >= newestBytesMax()
+                            || existing.size() - 1 - neededOlder > UNNEEDED_DATABASES_MAX)) {
                 rotateKeeping(ranges.databases(), UNNEEDED_DATABASES_MAX);
             } else if (!obsolete.isEmpty()
                     && newestBytes - newestBytesAtDeletion >= databaseBytes / DELETIONS_PER_DATABASE) {
@@ -184,6 +252,14 @@ public final class RotatingStore implements OrderedStore {
             }
             append(batch);
         });
+    }
+
+    private long newestBytesMax() {
+        return onLoss == null
+                ? databaseBytes << (neededOlder / DATABASES_PER_SIZE)
+                : Math.max(
+                        databaseBytes << (neededOlder / SHARED_DATABASES_PER_SIZE),
+                        MergedScan.FILE_BYTES_PER_RECORD_BYTE * recordBytes);
     }
 
     private void change(Runnable steps) {
@@ -238,12 +314,16 @@ public final class RotatingStore implements OrderedStore {
     /** @param obsoleteMax how many of the other databases may be deleted later */
     private void rotateKeeping(Set<Long> needed, int obsoleteMax) {
         throwIfPresent(failure());
+        throwIfPresent(damage);
         WriteBatch content = new WriteBatch().put(EntryRanges.KEY, ranges.encode());
         records.forEach(content::put);
         add(newest + 1, sequence.create(newest + 1, content));
         unsealed.add(newest);
         existing.add(++newest);
         newestBytes = 0;
+        recordBytes = content.changes().stream()
+                .mapToLong(it -> bytesOf(it.key(), it.value()))
+                .sum();
         newestBytesAtDeletion = 0;
         obsolete.clear();
         newestFrom = Long.MAX_VALUE;
@@ -263,7 +343,7 @@ public final class RotatingStore implements OrderedStore {
     }
 
     private void delete(long number) {
-        NavigableMap<Long, PackedStore> rest = new TreeMap<>(open);
+        NavigableMap<Long, OrderedStore> rest = new TreeMap<>(open);
         OrderedStore database = rest.remove(number);
         open = rest;
         if (database != null) {
@@ -351,7 +431,7 @@ public final class RotatingStore implements OrderedStore {
     public byte[] get(byte[] key) {
         requireUsable();
         if (!KeyLayout.isEntryKey(key)) {
-            return copyOf(records.get(key));
+            return damage == null ? copyOf(records.get(key)) : open.get(newest).get(key);
         }
         EntryRanges.Range range = ranges.find(KeyLayout.indexOf(key));
         return range == null ? null : open.get(range.database()).get(key);
@@ -360,7 +440,13 @@ public final class RotatingStore implements OrderedStore {
     @Override
     public void scan(byte[] from, byte[] to, Visitor visitor) {
         requireUsable();
-        MergedScan.run(records, this::scanEntries, from, to, visitor);
+        if (damage == null) {
+            MergedScan.run(records, this::scanEntries, from, to, visitor);
+        } else if (KeyLayout.firstIndexFrom(from) == KeyLayout.firstIndexFrom(to)) {
+            open.get(newest).scan(from, to, visitor);
+        } else {
+            throw damage;
+        }
     }
 
     private void scanEntries(long first, long end, Visitor visitor) {

@@ -64,6 +64,27 @@ public final class Sectors {
         return space > PAGE_BYTES ? pageEnd(offset + space) : offset + space;
     }
 
+    /** The offset of a byte of the encoded batch at this offset. */
+    public static int offsetOf(int batchOffset, int position) {
+        return batchOffset + position / CONTENT_BYTES * SECTOR_BYTES + position % CONTENT_BYTES;
+    }
+
+    /** Reads a part of a file; see {@code SegmentFiles.read}. */
+    public interface Reader<E extends Exception> {
+        byte[] read(int offset, byte[] into) throws E;
+    }
+
+    /** Reads consecutive bytes of a batch without its other sectors; null unless their own sectors are sound. */
+    public static <E extends Exception> byte[] readPart(long segment, int offset, int count, Reader<E> reader)
+            throws E {
+        int start = offset & -SECTOR_BYTES;
+        int skipped = offset - start;
+        Sectors sectors = new Sectors(segment, start, reader.read(start, new byte[spaceFor(skipped + count)]));
+        int owner = sectors.ownerOf(start);
+        ByteBuffer content = owner < 0 ? ByteBuffer.allocate(0) : sectors.contentOf(owner, start);
+        return content.limit() < skipped + count ? null : Arrays.copyOfRange(content.array(), skipped, skipped + count);
+    }
+
     /** Rounds down to whole pages. */
     static int pageStart(int offset) {
         return offset & -PAGE_BYTES;
@@ -106,8 +127,12 @@ public final class Sectors {
 
     /** The content of the consecutive sound sectors of the batch at this offset; empty if none begins there. */
     ByteBuffer contentAt(int offset) {
+        return contentOf(offset, offset);
+    }
+
+    private ByteBuffer contentOf(int batchOffset, int offset) {
         int count = 0;
-        while (ownerOf(offset + count * SECTOR_BYTES) == offset) {
+        while (ownerOf(offset + count * SECTOR_BYTES) == batchOffset) {
             count++;
         }
         ByteBuffer content = ByteBuffer.allocate(count * CONTENT_BYTES);

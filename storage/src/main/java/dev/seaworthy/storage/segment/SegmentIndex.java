@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.segment;
 
 import dev.seaworthy.storage.SegmentStore;
+import dev.seaworthy.storage.records.SparseLongArray;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,6 +34,14 @@ public final class SegmentIndex {
     private final TreeMap<Long, Extent> byEnd = new TreeMap<>();
     private final TreeMap<Long, Integer> extentsBySegment = new TreeMap<>();
 
+    /** For each entry, the offset of its value in its file, and then its size; null unless the index is shared. */
+    private final SparseLongArray values;
+
+    /** @param isShared whether the store has the logs of a host, whose entries are read one by one, in no order */
+    public SegmentIndex(boolean isShared) {
+        values = isShared ? new SparseLongArray() : null;
+    }
+
     public void apply(SegmentBatch batch) {
         if (batch.offset() == 0) {
             // The first batch of a file repeats all of them.
@@ -45,13 +54,37 @@ public final class SegmentIndex {
             }
 
             @Override
+            public void value(long index, byte[] bytes, int from, int to) {
+                if (isShared()) {
+                    values.set(index, (long) Sectors.offsetOf(batch.offset(), from) << Integer.SIZE | (to - from));
+                }
+            }
+
+            @Override
             public void entries(long first, long end, boolean put) {
                 delete(first, end);
                 if (put) {
                     append(new Extent(first, end, batch.segment(), batch.offset(), batch.end()));
+                } else if (isShared()) {
+                    values.remove(first, end, location -> {});
                 }
             }
         });
+    }
+
+    public boolean isShared() {
+        return values != null;
+    }
+
+    /** Where the value of an entry is in its file. */
+    public record Location(long segment, int offset, int bytes) {}
+
+    /** For a shared index; null if there is no such entry. */
+    public Location locate(long index) {
+        long value = values.get(index);
+        return value == 0
+                ? null
+                : new Location(extentFrom(index).segment(), (int) (value >>> Integer.SIZE), (int) value);
     }
 
     /** The records that are no log entries; must not be modified. */

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  */
 public final class SegmentScan {
     private final SegmentFiles files;
-    private final SegmentIndex index = new SegmentIndex();
+    private final SegmentIndex index;
     private final TreeSet<Long> damagedFiles = new TreeSet<>();
     private byte[] buffer = {};
     private SegmentBatch last;
@@ -36,7 +36,8 @@ public final class SegmentScan {
      * @throws AmnesiaException if a whole file is missing, or no batch can be read
      * @throws StoreException if the files cannot be read or are of an unknown version
      */
-    public SegmentScan(SegmentFiles files) {
+    public SegmentScan(SegmentFiles files, boolean isShared) {
+        index = new SegmentIndex(isShared);
         this.files = files;
         NavigableSet<Long> numbers = new TreeSet<>(files.numbers());
         SegmentBatch newest = newest(numbers);

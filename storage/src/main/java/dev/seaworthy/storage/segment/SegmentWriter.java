@@ -5,6 +5,7 @@ import dev.seaworthy.storage.SegmentFiles;
 import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.MergedScan;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,9 @@ public final class SegmentWriter {
 
     /** The files up to this one may be damaged, and are not recycled. */
     private long lastDistrusted;
+
+    /** Keeps the files of a host with many groups from consisting of their first batches. */
+    private long sharedBytesMin;
 
     private int offset;
     private long sequence;
@@ -84,7 +88,7 @@ public final class SegmentWriter {
     public void write(WriteBatch batch) {
         int bytesMax = SegmentBatch.bytesMax(batch);
         ensureSpace(Sectors.spaceFor(bytesMax) + options.reserveBytes());
-        if (offset >= options.segmentBytes()) {
+        if (offset >= options.segmentBytes() && (!index.isShared() || offset >= sharedBytesMin)) {
             beginSegment();
         }
         append(batch, bytesMax);
@@ -102,6 +106,7 @@ public final class SegmentWriter {
         WriteBatch records = new WriteBatch();
         index.records().forEach(records::put);
         append(records, SegmentBatch.bytesMax(records));
+        sharedBytesMin = (long) MergedScan.FILE_BYTES_PER_RECORD_BYTE * offset;
     }
 
     /** Whether the next batch will record that further files are not needed. */

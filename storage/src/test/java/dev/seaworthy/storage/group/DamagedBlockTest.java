@@ -17,6 +17,7 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DiskFullException;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
@@ -53,7 +54,12 @@ class DamagedBlockTest {
     @BeforeEach
     void fillTheCatalog() {
         Configuration hosts = Configuration.ofVoters(List.of(SELF, new Member(2, 20)));
-        HostDirectory.init(data, IDENTITY, hosts, (store, slots) -> SharedLog.init(store, slots, SELF, hosts));
+        HostDirectory.init(
+                data,
+                IDENTITY,
+                hosts,
+                LogStoreKind.LEVELDB,
+                (store, slots) -> SharedLog.init(store, slots, SELF, hosts));
         files = HostDirectory.open(data, IDENTITY);
         SharedLog log = open(files.store());
         log.openReplicas(0);

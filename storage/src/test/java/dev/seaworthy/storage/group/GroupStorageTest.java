@@ -17,6 +17,7 @@ import dev.seaworthy.engine.group.HostStorage.ReplicaStores;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.SnapshotArchive;
@@ -24,6 +25,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.StorageWorkers;
@@ -35,7 +37,6 @@ import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,8 @@ class GroupStorageTest {
     @BeforeEach
     void init() {
         Configuration none = Configuration.NONE;
-        HostDirectory.init(home, IDENTITY, none, (store, slots) -> SharedLog.init(store, slots, SELF, none));
+        HostDirectory.init(
+                home, IDENTITY, none, LogStoreKind.LEVELDB, (store, slots) -> SharedLog.init(store, slots, SELF, none));
         start();
     }
 
@@ -185,9 +187,7 @@ class GroupStorageTest {
     }
 
     private long logBytes() {
-        return Stream.of(home.resolve("log").toFile().listFiles())
-                .mapToLong(File::length)
-                .sum();
+        return DiskSpace.bytesBelow(home.resolve("log"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.HostDirectory;
@@ -36,6 +37,7 @@ class LogSchedulerTest {
                 home,
                 IDENTITY,
                 Configuration.NONE,
+                LogStoreKind.LEVELDB,
                 (store, slots) -> SharedLog.init(store, slots, SELF, Configuration.NONE));
         try (HostDirectory files = HostDirectory.open(home, IDENTITY)) {
             SharedLog log = SharedLog.open(files.store(), files.slots(), SELF, files.verdict(), MarkSync.LATER);

@@ -18,6 +18,7 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.WriteBatch;
@@ -48,7 +49,12 @@ class SharedLogTest {
     @BeforeEach
     void createTwoGroups() {
         Configuration hosts = Configuration.ofVoters(List.of(SELF));
-        HostDirectory.init(data(), IDENTITY, hosts, (store, slots) -> SharedLog.init(store, slots, SELF, hosts));
+        HostDirectory.init(
+                data(),
+                IDENTITY,
+                hosts,
+                LogStoreKind.LEVELDB,
+                (store, slots) -> SharedLog.init(store, slots, SELF, hosts));
         open();
         for (long group = 1; group <= 2; group++) {
             log.create(replica(group), Configuration.NONE, group);

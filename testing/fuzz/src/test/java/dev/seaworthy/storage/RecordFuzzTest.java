@@ -97,7 +97,7 @@ class RecordFuzzTest {
             try {
                 // Past the checksum, which a fuzzer would not get right.
                 if (bytes.length >= SegmentBatch.bytesMax(new WriteBatch())) {
-                    new SegmentIndex().apply(new SegmentBatch(1, 0, content));
+                    new SegmentIndex(/* isShared= */ true).apply(new SegmentBatch(1, 0, content));
                 }
             } catch (StoreException refused) {
                 assertTrue(refused.getMessage().contains("impossible contents"), refused.getMessage());

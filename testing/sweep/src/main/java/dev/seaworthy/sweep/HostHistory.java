@@ -1,5 +1,7 @@
 package dev.seaworthy.sweep;
 
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
@@ -33,7 +35,7 @@ record HostHistory(boolean isDurable, List<SimFileSystem> machines, Map<Long, In
     static Map<Long, Integer> write(List<Path> directories, boolean isDurable, Random random) {
         SweptCluster cluster = new SweptCluster(isDurable, new Faults());
         for (int node = 1; node <= directories.size(); node++) {
-            SweptCluster.format(directories.get(node - 1), node, directories.size());
+            format(directories.get(node - 1), node, directories.size(), random);
             cluster.start(node, directories.get(node - 1));
         }
         Map<Long, Integer> written = new TreeMap<>();
@@ -57,6 +59,15 @@ record HostHistory(boolean isDurable, List<SimFileSystem> machines, Map<Long, In
         }
         cluster.stop();
         return written;
+    }
+
+    /** Segments, or the single database of earlier releases, for a quarter of the hosts each. */
+    private static void format(Path data, int node, int hosts, Random random) {
+        int format = random.nextInt(4);
+        SweptCluster.format(data, node, hosts, format < 2 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
+        if (format == 0) {
+            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+        }
     }
 
     /** The disks of the other hosts, for one trial. */

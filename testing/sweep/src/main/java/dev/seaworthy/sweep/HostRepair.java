@@ -14,6 +14,7 @@ import dev.seaworthy.server.repair.HostCallException;
 import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.remedy.Remedy;
@@ -223,7 +224,7 @@ final class HostRepair implements Trial {
         }
         others.clear();
         if (Files.notExists(servedOf(files).resolve(Layout.IDENTITY))) {
-            SweptCluster.format(servedOf(files), 1, 1);
+            SweptCluster.format(servedOf(files), 1, 1, LogStoreKind.LEVELDB);
         }
         SweptCluster cluster = startAll(files);
         for (int round = 0; round < ROUNDS_MAX; round++) {

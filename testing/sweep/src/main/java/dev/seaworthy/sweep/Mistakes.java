@@ -90,7 +90,7 @@ final class Mistakes {
         Files.createDirectory(home.resolve("empty"));
         Files.writeString(Files.createDirectory(home.resolve("documents")).resolve("letter"), "text");
         Files.writeString(home.resolve("file"), "text");
-        SweptCluster.format(home.resolve("host"), 1, 1);
+        SweptCluster.format(home.resolve("host"), 1, 1, LogStoreKind.LEVELDB);
         try (FormationDirectory forming = FormationDirectory.open(home.resolve("forming"))) {
             forming.write(new FormationState(10, Optional.empty()));
         }

@@ -23,7 +23,8 @@ enum Sweep {
     LOG_REBUILD(LogRebuild::setUp, EnumSet.allOf(Faults.Kind.class)),
     // LevelDB does not read its own writes back.
     TABLE_REPAIR(TableRepair::setUp, EnumSet.complementOf(EnumSet.of(Faults.Kind.WRONG_WRITE))),
-    JOINT_REPAIR(JointRepair::setUp, EnumSet.allOf(Faults.Kind.class));
+    JOINT_REPAIR(JointRepair::setUp, EnumSet.allOf(Faults.Kind.class)),
+    HOST_MIGRATION(HostMigration::setUp, EnumSet.allOf(Faults.Kind.class));
 
     private interface Builder {
         Trial.Setup setUp(Random random) throws IOException;

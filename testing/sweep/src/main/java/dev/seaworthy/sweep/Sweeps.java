@@ -154,6 +154,7 @@ public final class Sweeps implements LongConsumer, BiFunction<String, Consumer<T
                 case HOST_REPAIR, GROUP_RESTORE -> 100;
                 // Most of their calls are those of MEMBER_REPAIR.
                 case TABLE_REPAIR, JOINT_REPAIR -> 200;
+                case HOST_MIGRATION -> 150;
                 default -> 60;
             };
             steps.put(SweepStep.word(sweep), 1L + sweep.run(seed, stride));

@@ -17,6 +17,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.repair.HostConnection;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.sim.group.served.DirectConnection;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.group.SharedLog;
@@ -57,13 +58,13 @@ final class SweptCluster {
         return (char) ('a' + groupId - 1);
     }
 
-    static void format(Path data, long nodeId, int hosts) {
+    static void format(Path data, long nodeId, int hosts, LogStoreKind kind) {
         Configuration all = Configuration.ofVoters(LongStream.rangeClosed(1, hosts)
                 .mapToObj(id -> new Member(id, 100 + id))
                 .toList());
         Member self = new Member(nodeId, 100 + nodeId);
         HostDirectory.init(
-                data, new StoreIdentity(7, self), all, (store, slots) -> SharedLog.init(store, slots, self, all));
+                data, new StoreIdentity(7, self), all, kind, (store, slots) -> SharedLog.init(store, slots, self, all));
     }
 
     void start(long nodeId, Path data) {

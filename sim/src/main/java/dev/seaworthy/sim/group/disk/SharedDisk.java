@@ -3,6 +3,7 @@ package dev.seaworthy.sim.group.disk;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.sim.disk.BackingStore;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
@@ -31,7 +32,7 @@ public final class SharedDisk {
     public final Member member;
 
     /** A job takes effect at one moment of its duration, so its syncs take no time of their own. */
-    public final SimDisk keys = SimDisk.withImmediateSyncs();
+    public final SimDisk keys;
 
     public final SimBlobs blobs;
     public final Volume volume;
@@ -56,7 +57,9 @@ public final class SharedDisk {
         }
     };
 
-    public SharedDisk(Machine machine, Member member, Configuration hosts) {
+    /** @param backingStore null for none */
+    public SharedDisk(Machine machine, Member member, Configuration hosts, BackingStore backingStore) {
+        keys = SimDisk.withImmediateSyncs(backingStore);
         volume = machine.replaceDisk(keys);
         blobs = volume.blobs();
         this.member = member;
