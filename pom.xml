@@ -114,6 +114,9 @@
         <!-- JVMs per module. Each has to warm up, so the fast tests take only one. -->
         <test.forks>1</test.forks>
 
+        <!-- Where ClassCache keeps its archive. Creating one pays only if many tests start processes. -->
+        <test.classCache/>
+
         <!-- The JUnit tags that run, and those that do not. See the profiles ci and e2e. -->
         <test.groups/>
         <test.excludedGroups>slow,e2e</test.excludedGroups>
@@ -622,6 +625,7 @@
             <id>ci</id>
             <properties>
                 <test.forks>1.5C</test.forks>
+                <test.classCache>${project.build.directory}/class-cache</test.classCache>
                 <test.groups>slow,e2e</test.groups>
                 <test.excludedGroups/>
             </properties>
@@ -633,6 +637,7 @@
             <properties>
                 <!-- Many of these tests wait for processes and sockets. -->
                 <test.forks>1.5C</test.forks>
+                <test.classCache>${project.build.directory}/class-cache</test.classCache>
                 <test.groups>e2e</test.groups>
                 <test.excludedGroups/>
             </properties>

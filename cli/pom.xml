@@ -145,6 +145,7 @@
                     <systemPropertyVariables>
                         <!-- The nodes of tests live for seconds, too short for the JVM's second compiler to pay. -->
                         <seaworthy.node.jvm>-XX:TieredStopAtLevel=1</seaworthy.node.jvm>
+                        <seaworthy.classCache>${test.classCache}</seaworthy.classCache>
                         <seaworthy.campaign.jvm>${test.compiler.campaign}</seaworthy.campaign.jvm>
                         <!-- This very Maven, for tests that build projects as users do: its folder; then whether it is offline,
                              its local repository and its settings. -->

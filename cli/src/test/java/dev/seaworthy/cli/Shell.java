@@ -60,7 +60,7 @@ public final class Shell {
 
     /** Prepares a command in a new JVM, for tests of signals and the environment. */
     public static ProcessBuilder process(String... arguments) {
-        return processWith("-XX:TieredStopAtLevel=1", arguments);
+        return processWith(List.of(ClassCache.jvmOption()), arguments);
     }
 
     /** Runs thousands of seeds in a new JVM, which has the second compiler that the tests' own JVM lacks. */
@@ -75,17 +75,17 @@ public final class Shell {
         String options =
                 "-ea -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:disable "
                         + System.getProperty("seaworthy.campaign.jvm", "");
-        ProcessBuilder builder = processWith(options, arguments);
+        ProcessBuilder builder = processWith(List.of(options.split(" ")), arguments);
         Collections.replaceAll(builder.command(), Main.class.getName(), main.getName());
         Process process = builder.redirectError(err.toFile()).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), out, Files.readString(err));
     }
 
-    private static ProcessBuilder processWith(String jvmOptions, String... arguments) {
+    private static ProcessBuilder processWith(List<String> jvmOptions, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(jvmOptions.split(" ")));
+        command.addAll(jvmOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);

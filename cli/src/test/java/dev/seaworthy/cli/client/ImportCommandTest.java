@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
@@ -140,7 +141,7 @@ class ImportCommandTest {
     private Process startImportAs(String user, List<String> addresses) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command =
-                new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+                new ArrayList<>(List.of(java, ClassCache.jvmOption(), "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(Main.class.getName(), "import", "--until-caught-up", "--dir", at("new")));
         command.addAll(addresses);
         ProcessBuilder builder = new ProcessBuilder(command)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.etcd.KVGrpc;
@@ -177,7 +178,7 @@ class SnapshotCommandTest {
 
     private String withSmallHeap(String... arguments) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(java, "-Xmx40m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(List.of(java, "-Xmx40m", "-XX:+UseSerialGC", ClassCache.jvmOption()));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
         Path errors = home.resolve("errors");

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.embedded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.client.ConnectOptions;
@@ -130,7 +131,7 @@ class GrowingClusterTest {
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java")
                                         .toString(),
-                                "-XX:TieredStopAtLevel=1",
+                                ClassCache.jvmOption(),
                                 "-XX:+UseSerialGC",
                                 "-cp",
                                 System.getProperty("java.class.path"),

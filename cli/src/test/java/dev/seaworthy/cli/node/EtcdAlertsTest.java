@@ -3,6 +3,7 @@ package dev.seaworthy.cli.node;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -76,7 +77,7 @@ class EtcdAlertsTest {
     private void start(int node) throws IOException {
         List<String> command = new ArrayList<>(NodeJvm.OPTIONS);
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx96m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of("-Xmx96m", ClassCache.jvmOption(), "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(
                 NodeJvm.MAIN,
                 "node",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.DataDirectory;
@@ -53,7 +54,7 @@ class FirstStartTest {
 
     private Process start(int node, String... flags) throws IOException {
         List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), ClassCache.jvmOption()));
         command.addAll(NodeJvm.OPTIONS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), NodeJvm.MAIN, "node"));
         command.addAll(List.of(

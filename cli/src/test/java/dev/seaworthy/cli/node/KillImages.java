@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.engine.core.Digest;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class KillImages {
         Path images = Files.createDirectory(scratch.resolve("images"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
+                ClassCache.jvmOption(),
                 "-XX:-UsePerfData",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.TestPorts;
@@ -105,7 +106,7 @@ public final class ServiceProcesses implements AutoCloseable {
                 id,
                 new ProcessBuilder(
                                 Path.of(code.javaHome(), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
+                                code.equals(Code.current(code.rules())) ? ClassCache.jvmOption() : "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-cp",
                                 code.classPath(),
