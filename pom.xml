@@ -78,6 +78,8 @@
         <snakeyaml.version>3.2</snakeyaml.version>
         <diffutils.version>4.16</diffutils.version>
         <jacoco.version>0.8.16</jacoco.version>
+        <!-- The one that JaCoCo brings. -->
+        <asm.version>9.11.1</asm.version>
         <bytebuddy.version>1.18.17</bytebuddy.version>
         <spotbugs.version>4.10.5</spotbugs.version>
         <rocksdb.version>11.8.1</rocksdb.version>

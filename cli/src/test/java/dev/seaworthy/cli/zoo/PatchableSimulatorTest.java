@@ -26,6 +26,7 @@ class PatchableSimulatorTest {
     private static final String QUORUM_BUG = "quorum-is-half";
     private static final String MEMBERSHIP_BUG = "second-change-while-pending";
     private static final String BUG_WITH_NEW_METHOD = "permissions-kept-over-snapshot";
+    private static final String BUG_THAT_MOVES_LINES = "single-voter-never-leads";
 
     private final PatchableSimulator simulator = new PatchableSimulator();
 
@@ -47,6 +48,14 @@ class PatchableSimulatorTest {
         Runs fresh = with(BUG_WITH_NEW_METHOD);
         assertNotSame(reused, fresh);
         assertEquals(Optional.empty(), fresh.run(scenarioOf(QUORUM_BUG), null));
+    }
+
+    @Test
+    void aPatchThatOnlyMovesTheLinesOfASyntheticClassKeepsTheSimulator() throws ZooPatchException {
+        Runs reused = with(QUORUM_BUG);
+
+        assertSame(reused, with(BUG_THAT_MOVES_LINES));
+        assertShows(BUG_THAT_MOVES_LINES, reused);
     }
 
     private Runs with(String bug) throws ZooPatchException {

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import net.bytebuddy.agent.ByteBuddyAgent;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
 
 /**
  * One simulator into which bug after bug is patched by redefining classes. The code that the JIT has compiled stays
@@ -58,13 +60,15 @@ public final class PatchableSimulator {
             }
             List<String> changed = new ArrayList<>();
             for (Map.Entry<String, byte[]> type : broken.entrySet()) {
-                if (!Arrays.equals(type.getValue(), loader.bytesOf(type.getKey()))) {
+                byte[] original = loader.bytesOf(type.getKey());
+                if (!Arrays.equals(type.getValue(), original)) {
+                    if (SYNTHETIC.matcher(type.getKey()).matches()
+                            && !Arrays.equals(withoutLineNumbers(type.getValue()), withoutLineNumbers(original))) {
+                        return false;
+                    }
                     changed.add(type.getKey());
                     wanted.put(type.getKey(), type.getValue());
                 }
-            }
-            if (changed.stream().anyMatch(SYNTHETIC.asMatchPredicate())) {
-                return false;
             }
             List<ClassDefinition> definitions = new ArrayList<>();
             for (Map.Entry<String, byte[]> type : wanted.entrySet()) {
@@ -76,5 +80,12 @@ public final class PatchableSimulator {
         } catch (ClassNotFoundException | UnmodifiableClassException | UnsupportedOperationException addsMembers) {
             return false;
         }
+    }
+
+    /** A patch that adds or removes a line changes the class files of all the code below it. */
+    private static byte[] withoutLineNumbers(byte[] classFile) {
+        ClassWriter writer = new ClassWriter(0);
+        new ClassReader(classFile).accept(writer, ClassReader.SKIP_DEBUG);
+        return writer.toByteArray();
     }
 }
