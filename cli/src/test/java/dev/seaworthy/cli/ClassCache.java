@@ -19,9 +19,9 @@ import org.junit.platform.launcher.LauncherSessionListener;
  * A class data archive for the hundreds of JVMs that the end-to-end tests start. It saves a third of the processor time
  * of a node's start. The first test JVM creates it before any test runs, if {@value #FOLDER} names a folder.
  *
- * <p>An archive holds only classes of jars, and these must be the beginning of the class path. So the property {@code
- * java.class.path}, which tests and commands pass to their processes, is reordered. A JVM with another class path
- * ignores the archive.
+ * <p>An archive holds only classes of jars, and these must be the beginning of the class path. So the property
+ * {@code java.class.path}, which tests and commands pass to their processes, is reordered. A JVM with another class
+ * path ignores the archive.
  */
 public final class ClassCache implements LauncherSessionListener {
     private static final String FOLDER = "seaworthy.classCache";

@@ -106,7 +106,9 @@ public final class ServiceProcesses implements AutoCloseable {
                 id,
                 new ProcessBuilder(
                                 Path.of(code.javaHome(), "bin", "java").toString(),
-                                code.equals(Code.current(code.rules())) ? ClassCache.jvmOption() : "-XX:TieredStopAtLevel=1",
+                                code.equals(Code.current(code.rules()))
+                                        ? ClassCache.jvmOption()
+                                        : "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-cp",
                                 code.classPath(),
