@@ -142,6 +142,9 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
+                    <!-- ZooTest starts first, and CoverageFloorsTest runs near the end. Each can use all cores, so it
+                         fills the time in which other tests wait, and no long test is left to run alone. -->
+                    <runOrder>reversealphabetical</runOrder>
                     <systemPropertyVariables>
                         <!-- The nodes of tests live for seconds, too short for the JVM's second compiler to pay. -->
                         <seaworthy.node.jvm>-XX:TieredStopAtLevel=1</seaworthy.node.jvm>
