@@ -1,5 +1,6 @@
 package dev.seaworthy.peers;
 
+import java.util.concurrent.ExecutionException;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
@@ -17,11 +18,9 @@ import dev.seaworthy.bench.embedded.GroupEngine;
 import dev.seaworthy.bench.embedded.GroupSettings;
 import dev.seaworthy.bench.embedded.HostAgent;
 import dev.seaworthy.bench.embedded.PutState;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -52,7 +51,7 @@ public final class JRaftHost implements GroupEngine {
     /** The pool keeps a third of its maximum. */
     private static final int REPLY_THREADS_MAX = 3;
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Node> nodes;
 
     private static final class Machine extends StateMachineAdapter {
         private final PutState state = new PutState();
@@ -69,7 +68,7 @@ public final class JRaftHost implements GroupEngine {
         }
     }
 
-    private JRaftHost(Place place, GroupSettings settings) throws IOException {
+    private JRaftHost(Place place, GroupSettings settings) throws InterruptedException, ExecutionException {
         List<PeerId> peers = place.ports().stream()
                 .map(port -> new PeerId("127.0.0.1", port))
                 .toList();
@@ -78,15 +77,15 @@ public final class JRaftHost implements GroupEngine {
         if (settings.groups() > 1) {
             reduceDatabases();
         }
-        for (int group = 1; group <= settings.groups(); group++) {
+        nodes = GroupStarter.startAll(settings.groups(), group -> {
             Path directory = Files.createDirectories(place.directory().resolve("group-" + group));
             NodeOptions options = optionsOf(settings);
             options.setFsm(new Machine());
             options.setLogUri(directory.resolve("log").toString());
             options.setRaftMetaUri(directory.resolve("meta").toString());
             options.setInitialConf(new Configuration(peers));
-            nodes.add(new RaftGroupService("group-" + group, self, options, server, true).start(false));
-        }
+            return new RaftGroupService("group-" + group, self, options, server, true).start(false);
+        });
     }
 
     /** Runs a host; see {@link Place#of}. */

@@ -5,10 +5,10 @@ import dev.seaworthy.bench.embedded.GroupSettings;
 import dev.seaworthy.bench.embedded.HostAgent;
 import dev.seaworthy.bench.embedded.PutState;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -52,7 +52,7 @@ public final class RatisHost implements GroupEngine {
 
     private final List<RaftPeer> peers;
     private final RaftServer server;
-    private final List<RaftServer.Division> divisions = new ArrayList<>();
+    private final List<RaftServer.Division> divisions;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
@@ -68,7 +68,8 @@ public final class RatisHost implements GroupEngine {
         }
     }
 
-    private RatisHost(Place place, GroupSettings settings) throws IOException {
+    private RatisHost(Place place, GroupSettings settings)
+            throws IOException, InterruptedException, ExecutionException {
         peers = place.ports().stream()
                 .map(port -> RaftPeer.newBuilder()
                         .setId("host-" + port)
@@ -85,7 +86,7 @@ public final class RatisHost implements GroupEngine {
                 .setStateMachineRegistry(group -> new Machine())
                 .build();
         server.start();
-        createGroups(settings.groups());
+        divisions = GroupStarter.startAll(settings.groups(), this::createGroup);
     }
 
     /** Runs a host; see {@link Place#of}. */
@@ -120,16 +121,14 @@ public final class RatisHost implements GroupEngine {
                 .toList();
     }
 
-    private void createGroups(int count) throws IOException {
-        for (int group = 1; group <= count; group++) {
-            RaftGroupId id = RaftGroupId.valueOf(new UUID(0, group));
-            RaftClientReply reply = server.groupManagement(GroupManagementRequest.newAdd(
-                    client, server.getId(), calls.incrementAndGet(), RaftGroup.valueOf(id, peersOf(group)), true));
-            if (!reply.isSuccess()) {
-                throw new IOException("group " + group + " was not created", reply.getException());
-            }
-            divisions.add(server.getDivision(id));
+    private RaftServer.Division createGroup(int group) throws IOException {
+        RaftGroupId id = RaftGroupId.valueOf(new UUID(0, group));
+        RaftClientReply reply = server.groupManagement(GroupManagementRequest.newAdd(
+                client, server.getId(), calls.incrementAndGet(), RaftGroup.valueOf(id, peersOf(group)), true));
+        if (!reply.isSuccess()) {
+            throw new IOException("group " + group + " was not created", reply.getException());
         }
+        return server.getDivision(id);
     }
 
     @Override

@@ -38,6 +38,9 @@ public final class HostProcesses implements AutoCloseable {
     private final List<Host> hosts = new CopyOnWriteArrayList<>();
     private volatile boolean started;
 
+    /** The leaders at the last count, or -1 while the processes are still creating their replicas. */
+    private volatile long leaders = -1;
+
     /** Why the watchdog has killed the processes, or null. */
     private volatile String failure;
 
@@ -80,7 +83,7 @@ public final class HostProcesses implements AutoCloseable {
         try {
             while (hosts.stream().anyMatch(host -> host.process().isAlive())) {
                 Optional<String> reason = !started && System.nanoTime() - begun > startTimeout.toNanos()
-                        ? Optional.of("the groups did not have their leaders within " + startTimeout.toSeconds() + " s")
+                        ? Optional.of(progress() + " after " + startTimeout.toSeconds() + " s")
                         : MachineLimits.shortage(root.getParent());
                 if (reason.isPresent()) {
                     failure = reason.get();
@@ -92,6 +95,10 @@ public final class HostProcesses implements AutoCloseable {
             failure = "the watchdog has failed: " + unwatched;
             kill();
         }
+    }
+
+    private String progress() {
+        return leaders < 0 ? "the replicas were still being created" : leaders + " groups had a leader";
     }
 
     List<Long> pids() {
@@ -146,7 +153,7 @@ public final class HostProcesses implements AutoCloseable {
 
     /** Waits until there are as many leaders as groups. */
     public void awaitLeaders() throws IOException, InterruptedException {
-        while (ask("leaders") != groups) {
+        for (leaders = ask("leaders"); leaders != groups; leaders = ask("leaders")) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
         started = true;
