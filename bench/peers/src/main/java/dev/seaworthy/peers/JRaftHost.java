@@ -1,6 +1,5 @@
 package dev.seaworthy.peers;
 
-import java.util.concurrent.ExecutionException;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
@@ -22,7 +21,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * SOFAJRaft, with each group's log in RocksDB. It takes no snapshots.
@@ -54,12 +55,16 @@ public final class JRaftHost implements GroupEngine {
     private final List<Node> nodes;
 
     private static final class Machine extends StateMachineAdapter {
-        private final PutState state = new PutState();
+        private final Consumer<ByteBuffer> state;
+
+        Machine(Consumer<ByteBuffer> state) {
+            this.state = state;
+        }
 
         @Override
         public void onApply(Iterator entries) {
             while (entries.hasNext()) {
-                state.apply(entries.getData().duplicate());
+                state.accept(entries.getData().duplicate());
                 if (entries.done() != null) {
                     entries.done().run(Status.OK());
                 }
@@ -68,7 +73,9 @@ public final class JRaftHost implements GroupEngine {
         }
     }
 
-    private JRaftHost(Place place, GroupSettings settings) throws InterruptedException, ExecutionException {
+    /** @param states creates the state of a group, which executes its commands */
+    JRaftHost(Place place, GroupSettings settings, Supplier<Consumer<ByteBuffer>> states)
+            throws InterruptedException, ExecutionException {
         List<PeerId> peers = place.ports().stream()
                 .map(port -> new PeerId("127.0.0.1", port))
                 .toList();
@@ -80,7 +87,7 @@ public final class JRaftHost implements GroupEngine {
         nodes = GroupStarter.startAll(settings.groups(), group -> {
             Path directory = Files.createDirectories(place.directory().resolve("group-" + group));
             NodeOptions options = optionsOf(settings);
-            options.setFsm(new Machine());
+            options.setFsm(new Machine(states.get()));
             options.setLogUri(directory.resolve("log").toString());
             options.setRaftMetaUri(directory.resolve("meta").toString());
             options.setInitialConf(new Configuration(peers));
@@ -90,7 +97,8 @@ public final class JRaftHost implements GroupEngine {
 
     /** Runs a host; see {@link Place#of}. */
     public static void main(String[] arguments) throws Exception {
-        HostAgent.serve(() -> new JRaftHost(Place.of(arguments), GroupSettings.ofThisProcess()));
+        HostAgent.serve(
+                () -> new JRaftHost(Place.of(arguments), GroupSettings.ofThisProcess(), () -> new PutState()::apply));
     }
 
     private static NodeOptions optionsOf(GroupSettings settings) {

@@ -76,7 +76,8 @@ public record PutRun(long puts, double seconds, long failures, ResourceUsage usa
         return puts / seconds;
     }
 
-    private double cpuMicrosPerPut() {
+    /** The processor time of all processes per successful call. */
+    public double cpuMicrosPerPut() {
         return 1e6 * usage.cpuSeconds() / puts;
     }
 

@@ -21,10 +21,16 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** {@link Accounts} written by hand, with only what the benchmark calls. A command is the amount and the name. */
-final class ByteAccounts {
+public final class ByteAccounts {
     private ByteAccounts() {}
+
+    /** The command of a deposit into a random account, as the typed service gets them. */
+    public static byte[] randomDeposit() {
+        return command("account-" + ThreadLocalRandom.current().nextInt(TypedBench.ACCOUNTS), 100);
+    }
 
     static byte[] command(String name, long amount) {
         byte[] key = name.getBytes(UTF_8);
@@ -44,6 +50,18 @@ final class ByteAccounts {
                 .putLong(before.getLong() + ByteBuffer.wrap(command).getLong())
                 .putLong(before.getLong() + 1)
                 .array();
+    }
+
+    /** The accounts for a library that takes no snapshots, so that a hash table is enough. Not thread-safe. */
+    public static final class Hashed {
+        private final Map<ByteBuffer, byte[]> accounts = new HashMap<>();
+
+        /** Executes a command. */
+        public void apply(ByteBuffer entry) {
+            byte[] command = new byte[entry.remaining()];
+            entry.get(command);
+            accounts.compute(ByteBuffer.wrap(keyOf(command)), (key, account) -> deposit(account, command));
+        }
     }
 
     static final class InMemory implements StateMachine {

@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Commands per second of a typed service and of the same one in bytes, in memory and on LevelDB."
-                + " Three members and their caller share this JVM. With --against, compares the typed service"
-                + " with another release instead, each on three processes.")
+                + " Three members and their caller share this JVM. With --against or --jraft, compares the typed service"
+                + " with another release or with SOFAJRaft instead, each on three processes.")
 public final class TypedBench implements Callable<Integer> {
     static final int ACCOUNTS = 100_000;
     private static final int IN_FLIGHT = 256;
@@ -45,17 +45,17 @@ public final class TypedBench implements Callable<Integer> {
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For each service; default: 30.")
     private int warmUpSeconds = 30;
 
-    @Option(names = "--runs", paramLabel = "N", description = "For each service; default: 9, or 5 with --against.")
+    @Option(names = "--runs", paramLabel = "N", description = "For each service; default: 9, or 5 on processes.")
     private Integer runs;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of each run; default: 3, or 2 with --against.")
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of each run; default: 3, or 2 on processes.")
     private Integer seconds;
 
     @Option(names = "--index", description = "Compare a declared index with a second table instead.")
     private boolean comparesIndexes;
 
     @ArgGroup(exclusive = false)
-    private ReleaseComparison comparison;
+    private ProcessComparison comparison;
 
     private interface Deposits extends Function<String, CompletableFuture<?>> {}
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.typed;
 
+import dev.seaworthy.bench.embedded.GroupSystem;
 import dev.seaworthy.bench.embedded.HostProcesses;
 import dev.seaworthy.bench.embedded.PutRun;
 import dev.seaworthy.bench.machine.Spread;
@@ -12,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
 /**
- * Compares {@link Accounts} on three processes of this build and three of another release. The leader's process calls.
+ * Compares {@link Accounts} on three processes of this build with three other processes: of another release, or of
+ * SOFAJRaft with {@link ByteAccounts}. The leader's process calls.
  */
-final class ReleaseComparison {
+final class ProcessComparison {
     /** The loads that can be measured. */
     enum Row {
         MEMORY("commands in memory"),
@@ -31,12 +34,20 @@ final class ReleaseComparison {
         }
     }
 
-    @Option(
-            names = "--against",
-            required = true,
-            paramLabel = "DIR",
-            description = "The jars of another release, 0.5.0 or later, in this folder and its subfolder lib.")
-    private Path release;
+    /** The system to compare with. */
+    private static final class Other {
+        @Option(
+                names = "--against",
+                paramLabel = "DIR",
+                description = "The jars of another release, 0.5.0 or later, in this folder and its subfolder lib.")
+        private Path release;
+
+        @Option(names = "--jraft", description = "The service in bytes on SOFAJRaft; only commands in memory.")
+        private boolean jraft;
+    }
+
+    @ArgGroup(multiplicity = "1")
+    private Other baseline;
 
     @Option(
             names = "--rows",
@@ -49,27 +60,30 @@ final class ReleaseComparison {
             names = "--in-flight",
             split = ",",
             paramLabel = "N",
-            description = "With --against: calls in flight; default: 1,256.")
+            description = "With either: calls in flight; default: 1,256.")
     private List<Integer> inFlight = List.of(1, 256);
 
     @Option(
             names = "--jvm",
             split = " ",
             paramLabel = "OPTIONS",
-            description = "With --against: of the processes; default: -Xmx1g.")
+            description = "With either: of the processes; default: -Xmx1g.")
     private List<String> jvmOptions = List.of("-Xmx1g");
 
     void run(Path directory, int warmUpSeconds, int runs, int seconds) throws IOException, InterruptedException {
-        String released = releasedClassPath();
+        List<Row> possible = baseline.jraft ? List.of(Row.MEMORY) : rows;
         for (boolean onDisk : List.of(false, true)) {
             List<Row> selected = Stream.of(Row.values())
-                    .filter(it -> rows.contains(it) && (it == Row.DISK) == onDisk)
+                    .filter(it -> possible.contains(it) && (it == Row.DISK) == onDisk)
                     .toList();
             if (selected.isEmpty()) {
                 continue;
             }
-            try (HostProcesses current = start(System.getProperty("java.class.path"), onDisk, directory);
-                    HostProcesses other = start(released, onDisk, directory)) {
+            List<String> ownMain = member(System.getProperty("java.class.path"), onDisk);
+            List<String> otherMain =
+                    baseline.jraft ? GroupSystem.peer("JRaftAccounts") : member(releasedClassPath(), onDisk);
+            try (HostProcesses current = new HostProcesses(ownMain, directory, jvmOptions);
+                    HostProcesses other = new HostProcesses(otherMain, directory, jvmOptions)) {
                 current.awaitLeaders();
                 other.awaitLeaders();
                 List<HostProcesses> clusters = List.of(current, other);
@@ -91,6 +105,7 @@ final class ReleaseComparison {
 
     /** Has this benchmark's classes instead of its jar, whose manifest would add the libraries of this build. */
     private String releasedClassPath() throws IOException {
+        Path release = baseline.release;
         List<String> entries = new ArrayList<>();
         for (Path folder : List.of(release, release.resolve("lib"))) {
             if (Files.isDirectory(folder)) {
@@ -110,11 +125,8 @@ final class ReleaseComparison {
         return String.join(File.pathSeparator, entries);
     }
 
-    private HostProcesses start(String classPath, boolean onDisk, Path directory) throws IOException {
-        return new HostProcesses(
-                List.of("-D" + TypedMember.ON_DISK + "=" + onDisk, "-cp", classPath, TypedMember.class.getName()),
-                directory,
-                jvmOptions);
+    private static List<String> member(String classPath, boolean onDisk) {
+        return List.of("-D" + TypedMember.ON_DISK + "=" + onDisk, "-cp", classPath, TypedMember.class.getName());
     }
 
     private void warmUp(List<HostProcesses> clusters, int seconds) throws IOException, InterruptedException {
@@ -123,17 +135,20 @@ final class ReleaseComparison {
         }
     }
 
-    private static void print(Row row, int calls, List<List<PutRun>> taken) {
+    private void print(Row row, int calls, List<List<PutRun>> taken) {
         List<PutRun> all = taken.stream().flatMap(List::stream).toList();
         System.out.printf(
                 Locale.ROOT,
-                "%-18s x %3d: this build %,7.0f, the release %,7.0f per second; ratio %s; %,d failed;"
+                "%-18s x %3d: this build %,7.0f, %s %,7.0f per second; ratio %s;"
+                        + " processor time per call %s; %,d failed;"
                         + " CPU steal up to %.0f %%%n",
                 row.title,
                 calls,
                 Spread.of(taken.get(0), PutRun::perSecond).median(),
+                baseline.jraft ? "SOFAJRaft" : "the release",
                 Spread.of(taken.get(1), PutRun::perSecond).median(),
                 Spread.ofRatios(taken.get(0), taken.get(1), PutRun::perSecond),
+                Spread.ofRatios(taken.get(0), taken.get(1), PutRun::cpuMicrosPerPut),
                 all.stream().mapToLong(PutRun::failures).sum(),
                 100 * Spread.of(all, PutRun::stolenShare).max());
     }
