@@ -6,6 +6,7 @@ import dev.seaworthy.bench.embedded.GroupsBench;
 import dev.seaworthy.bench.node.LargeStoreBench;
 import dev.seaworthy.bench.node.NodeBench;
 import dev.seaworthy.bench.node.RestartBench;
+import dev.seaworthy.bench.node.WatchBench;
 import dev.seaworthy.bench.placement.PlacementBench;
 import dev.seaworthy.bench.typed.TypedBench;
 import picocli.CommandLine;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Spec;
             NodeBench.class,
             PlacementBench.class,
             RestartBench.class,
-            TypedBench.class
+            TypedBench.class,
+            WatchBench.class
         })
 public final class Main implements Runnable {
     @Spec

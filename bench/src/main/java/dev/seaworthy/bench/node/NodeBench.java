@@ -29,6 +29,8 @@ import picocli.CommandLine.Option;
         description = "Three nodes on this machine, each a process, under a load of etcd's requests, beside three"
                 + " servers of etcd in turns: throughput, latencies, processor time and bytes written.")
 public final class NodeBench implements Callable<Integer> {
+    static final String JVM_OPTIONS = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -ea:dev.seaworthy... -Xmx2g";
+
     private static final int NODES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long RAMP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -88,7 +90,7 @@ public final class NodeBench implements Callable<Integer> {
             split = " ",
             paramLabel = "OPTIONS",
             description = "Options of the nodes' JVMs; default: ${DEFAULT-VALUE}.",
-            defaultValue = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -ea:dev.seaworthy... -Xmx2g")
+            defaultValue = JVM_OPTIONS)
     private List<String> jvm;
 
     @Mixin

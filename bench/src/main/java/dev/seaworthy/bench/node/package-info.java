@@ -1,5 +1,5 @@
 /**
- * Measures real servers beside etcd: {@code bench/run node}, {@code restart} and {@code large}.
+ * Measures real servers beside etcd: {@code bench/run node}, {@code watch}, {@code restart} and {@code large}.
  *
  * <p>{@link dev.seaworthy.bench.node.SeaworthyServers} and {@link dev.seaworthy.bench.node.EtcdServers} start three
  * processes each. Both speak etcd's protocol, so the same {@link dev.seaworthy.bench.node.LoadGenerator} drives them.
