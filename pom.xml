@@ -78,6 +78,8 @@
         <snakeyaml.version>3.2</snakeyaml.version>
         <diffutils.version>4.16</diffutils.version>
         <jacoco.version>0.8.16</jacoco.version>
+        <!-- The one that JaCoCo brings. -->
+        <asm.version>9.11.1</asm.version>
         <bytebuddy.version>1.18.17</bytebuddy.version>
         <spotbugs.version>4.10.5</spotbugs.version>
         <rocksdb.version>11.8.1</rocksdb.version>
@@ -113,6 +115,9 @@
 
         <!-- JVMs per module. Each has to warm up, so the fast tests take only one. -->
         <test.forks>1</test.forks>
+
+        <!-- Where ClassCache keeps its archive. Creating one pays only if many tests start processes. -->
+        <test.classCache/>
 
         <!-- The JUnit tags that run, and those that do not. See the profiles ci and e2e. -->
         <test.groups/>
@@ -622,6 +627,7 @@
             <id>ci</id>
             <properties>
                 <test.forks>1.5C</test.forks>
+                <test.classCache>${project.build.directory}/class-cache</test.classCache>
                 <test.groups>slow,e2e</test.groups>
                 <test.excludedGroups/>
             </properties>
@@ -633,6 +639,7 @@
             <properties>
                 <!-- Many of these tests wait for processes and sockets. -->
                 <test.forks>1.5C</test.forks>
+                <test.classCache>${project.build.directory}/class-cache</test.classCache>
                 <test.groups>e2e</test.groups>
                 <test.excludedGroups/>
             </properties>

@@ -17,13 +17,13 @@ import dev.seaworthy.bench.embedded.GroupEngine;
 import dev.seaworthy.bench.embedded.GroupSettings;
 import dev.seaworthy.bench.embedded.HostAgent;
 import dev.seaworthy.bench.embedded.PutState;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * SOFAJRaft, with each group's log in RocksDB. It takes no snapshots.
@@ -52,15 +52,19 @@ public final class JRaftHost implements GroupEngine {
     /** The pool keeps a third of its maximum. */
     private static final int REPLY_THREADS_MAX = 3;
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Node> nodes;
 
     private static final class Machine extends StateMachineAdapter {
-        private final PutState state = new PutState();
+        private final Consumer<ByteBuffer> state;
+
+        Machine(Consumer<ByteBuffer> state) {
+            this.state = state;
+        }
 
         @Override
         public void onApply(Iterator entries) {
             while (entries.hasNext()) {
-                state.apply(entries.getData().duplicate());
+                state.accept(entries.getData().duplicate());
                 if (entries.done() != null) {
                     entries.done().run(Status.OK());
                 }
@@ -69,7 +73,9 @@ public final class JRaftHost implements GroupEngine {
         }
     }
 
-    private JRaftHost(Place place, GroupSettings settings) throws IOException {
+    /** @param states creates the state of a group, which executes its commands */
+    JRaftHost(Place place, GroupSettings settings, Supplier<Consumer<ByteBuffer>> states)
+            throws InterruptedException, ExecutionException {
         List<PeerId> peers = place.ports().stream()
                 .map(port -> new PeerId("127.0.0.1", port))
                 .toList();
@@ -78,20 +84,21 @@ public final class JRaftHost implements GroupEngine {
         if (settings.groups() > 1) {
             reduceDatabases();
         }
-        for (int group = 1; group <= settings.groups(); group++) {
+        nodes = GroupStarter.startAll(settings.groups(), group -> {
             Path directory = Files.createDirectories(place.directory().resolve("group-" + group));
             NodeOptions options = optionsOf(settings);
-            options.setFsm(new Machine());
+            options.setFsm(new Machine(states.get()));
             options.setLogUri(directory.resolve("log").toString());
             options.setRaftMetaUri(directory.resolve("meta").toString());
             options.setInitialConf(new Configuration(peers));
-            nodes.add(new RaftGroupService("group-" + group, self, options, server, true).start(false));
-        }
+            return new RaftGroupService("group-" + group, self, options, server, true).start(false);
+        });
     }
 
     /** Runs a host; see {@link Place#of}. */
     public static void main(String[] arguments) throws Exception {
-        HostAgent.serve(() -> new JRaftHost(Place.of(arguments), GroupSettings.ofThisProcess()));
+        HostAgent.serve(
+                () -> new JRaftHost(Place.of(arguments), GroupSettings.ofThisProcess(), () -> new PutState()::apply));
     }
 
     private static NodeOptions optionsOf(GroupSettings settings) {
