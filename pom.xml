@@ -629,7 +629,8 @@
                 <test.forks>1.5C</test.forks>
                 <test.classCache>${project.build.directory}/class-cache</test.classCache>
                 <test.groups>slow,e2e</test.groups>
-                <test.excludedGroups/>
+                <!-- Minutes each, for code that rarely changes: .ci/run runs them for releases. -->
+                <test.excludedGroups>release</test.excludedGroups>
             </properties>
         </profile>
 

@@ -24,7 +24,7 @@ public final class EmbeddedBench implements Callable<Integer> {
             names = "--systems",
             split = ",",
             paramLabel = "NAME",
-            description = "node (with LevelDB), segments, host, jraft, ratis. Ratios are to the first."
+            description = "node (with LevelDB), segments, host, host_segments, jraft, ratis. Ratios are to the first."
                     + " Default: node,segments.")
     private List<GroupSystem> systems = List.of(GroupSystem.NODE, GroupSystem.SEGMENTS);
 

@@ -10,6 +10,7 @@ public enum GroupSystem {
     NODE,
     SEGMENTS,
     HOST,
+    HOST_SEGMENTS,
     JRAFT,
     RATIS;
 
@@ -19,6 +20,7 @@ public enum GroupSystem {
             case NODE -> seaworthy(SeaworthyNode.class, "leveldb");
             case SEGMENTS -> seaworthy(SeaworthyNode.class, "segments");
             case HOST -> seaworthy(SeaworthyHost.class, "leveldb");
+            case HOST_SEGMENTS -> seaworthy(SeaworthyHost.class, "segments");
             case JRAFT -> peer("JRaftHost");
             case RATIS -> peer("RatisHost");
         };

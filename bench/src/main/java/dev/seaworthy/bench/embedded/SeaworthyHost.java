@@ -11,6 +11,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.node.RaftGroup;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,12 @@ public final class SeaworthyHost implements GroupEngine {
     private SeaworthyHost(Place place, GroupSettings settings) throws IOException, InterruptedException {
         Member self = MEMBERS.get(place.index());
         Map<Long, HostPort> addresses = SeaworthyNode.addressesOf(place);
-        RaftHost.format(place.directory(), CLUSTER_ID, self, Configuration.ofVoters(MEMBERS));
+        RaftHost.format(
+                place.directory(),
+                CLUSTER_ID,
+                self,
+                Configuration.ofVoters(MEMBERS),
+                LogStoreKind.of(System.getProperty(SeaworthyNode.LOG_STORE)));
         host = RaftHost.builder()
                 .directory(place.directory())
                 .identity(CLUSTER_ID, self)

@@ -58,6 +58,7 @@ class SparkClusterTest {
     }
 
     @Test
+    @Tag("release")
     void nothingIsLostOrCountedTwiceWhenTheDriverAndThenAWorkerDie() throws Exception {
         String master = startCluster();
         Process first = campaign("first", master);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Explores the interleavings of a replica with the log's writer and timer, with Lincheck. */
 @Tag("e2e")
+@Tag("release")
 class LogHandOffTest {
     private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", 100);
 

@@ -115,7 +115,8 @@ final class Mistakes {
         return List.of(
                 () -> DataDirectory.open(data, SweptMember.IDENTITY),
                 () -> Inspector.verify(data),
-                () -> LogMigration.migrate(data, LogStoreKind.SEGMENTS),
+                // A host can have either built-in store, but no other.
+                () -> LogMigration.migrate(data, Migration.CUSTOM),
                 () -> recover(data, SweptMember.machine(false), 0));
     }
 
