@@ -112,6 +112,8 @@ public final class JRaftHost implements GroupEngine {
         options.setSharedTimerPool(true);
         if (settings.groups() > 1) {
             options.setRpcProcessorThreadPoolSize(REPLY_THREADS_MAX);
+            // All groups connect at once, which takes longer than the default of a second on a small machine.
+            options.setRpcConnectTimeoutMs(options.getElectionTimeoutMs());
             options.setEnableBoltReconnect(false);
             options.getRaftOptions().setDisruptorBufferSize(QUEUE_SLOTS);
             options.getRaftOptions().setOpenStatistics(false);

@@ -63,14 +63,16 @@ public final class GroupsBench implements Callable<Integer> {
     @Option(
             names = "--election-timeout",
             paramLabel = "MILLIS",
-            description = "The minimum, in all systems; the maximum is twice that. Default: 5000.")
-    private int electionTimeoutMillis = 5_000;
+            description = "The minimum, in all systems; the maximum is twice that. 0 gives hosts their default, and the"
+                    + " others 3000. Hosts create a few hundred groups per timeout, so use 0 for thousands of groups."
+                    + " Default: 10000.")
+    private int electionTimeoutMillis = 10_000;
 
     @Option(
             names = "--start-timeout",
             paramLabel = "SECONDS",
-            description = "Until every group must have a leader; default: 90.")
-    private int startTimeoutSeconds = 90;
+            description = "Until every group must have a leader; default: 120.")
+    private int startTimeoutSeconds = 120;
 
     @Option(names = "--turns", paramLabel = "N", description = "Starts of each system; default: 3.")
     private int turns = 3;
