@@ -16,13 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 
 /** {@code checker}: times Jepsen's set and list-append workloads, against parsing and against a tenth of their size. */
 @Command(
         name = "checker",
         mixinStandardHelpOptions = true,
-        description = "How fast the checker decides histories of sets and lists.")
+        description =
+                "How fast the checker decides histories of sets and lists, or those of registers beside Porcupine.")
 public final class CheckerBench implements Callable<Integer> {
     private static final int OPERATIONS = 100_000;
     private static final int CLIENTS = 20;
@@ -32,8 +34,14 @@ public final class CheckerBench implements Callable<Integer> {
 
     private record Run(double parseMillis, double decideMillis) {}
 
+    @ArgGroup(exclusive = false)
+    private PorcupineComparison comparison;
+
     @Override
     public Integer call() throws IOException {
+        if (comparison != null) {
+            return comparison.run() ? 0 : 1;
+        }
         System.out.printf(
                 Locale.ROOT,
                 "%,d operations of %d clients, %d %% timeouts, in %d MB of heap:%n",

@@ -76,6 +76,8 @@ record GeneratedHistory(int operations, int clients, int unknownPercent, long se
         private void complete(int client) {
             if (silent[client]) {
                 process[client] = processes++;
+            } else if (SequentialObject.FAILS.equals(answer[client])) {
+                builder.fail(operation[client]);
             } else {
                 builder.ok(operation[client], answer[client]);
             }

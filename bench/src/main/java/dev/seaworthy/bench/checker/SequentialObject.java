@@ -7,10 +7,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 
 /** The object on which the clients of a {@link GeneratedHistory} work. All written values are different. */
 sealed interface SequentialObject {
+    /** The answer to a call that fails. */
+    Object FAILS = new Object();
+
     record Call(String function, Object input) {}
 
     /** Chooses the operation with this index. */
@@ -18,6 +22,34 @@ sealed interface SequentialObject {
 
     /** Returns the answer. */
     Object execute(Operation operation);
+
+    /** A register with reads, writes and compare-and-set. */
+    final class Register implements SequentialObject {
+        private Object value;
+        private long written;
+
+        @Override
+        public Call choose(int index, SplittableRandom random) {
+            int percent = random.nextInt(100);
+            if (percent < 50) {
+                return new Call("read", null);
+            }
+            return percent < 90 ? new Call("write", ++written) : new Call("cas", Arrays.asList(value, ++written));
+        }
+
+        @Override
+        public Object execute(Operation operation) {
+            if (operation.input() instanceof List<?> pair) {
+                if (!Objects.equals(pair.get(0), value)) {
+                    return FAILS;
+                }
+                value = pair.get(1);
+                return pair;
+            }
+            value = operation.input() == null ? value : operation.input();
+            return value;
+        }
+    }
 
     /** A set with ten reads, the last at the end. */
     final class GrowingSet implements SequentialObject {

@@ -1,2 +1,2 @@
-/** The benchmark of the checker, and the generator of its histories. */
+/** The benchmarks of the checker, alone and beside Porcupine, and the generator of their histories. */
 package dev.seaworthy.bench.checker;
