@@ -17,7 +17,8 @@ import java.util.function.Function;
  * bytes, and space is freed by whole files, oldest first. Nothing happens in the background.
  *
  * <p>It holds any keys, but suits only those of {@link KeyLayout}: all records except log entries are kept in memory
- * and repeated in every file, and the oldest entry keeps all younger files.
+ * and repeated in every file, and the oldest entry keeps all younger files. A host puts a {@code MultiplexedStore} on
+ * it.
  *
  * <p>{@link Sectors} and {@link SegmentBatch} have the format, {@link SegmentWriter} the order of writes, and
  * {@link SegmentScan} the verdicts. Used by one thread at a time; must not be written from within a scan.

@@ -56,6 +56,17 @@ class GroupRecoveryTest {
         });
     }
 
+    /** A host whose log is one database with the groups in key order, as earlier releases made it. */
+    private void startWithSingleDatabase(boolean durable) throws Exception {
+        start("own", 1, durable);
+        cluster.stop(1);
+        for (String store : List.of("segments", "leveldb")) {
+            Shell.run("storage", "migrate", cluster.directory(1).toString(), "--to", store)
+                    .expect(0);
+        }
+        cluster.restart(1);
+    }
+
     private void createWithOneCommand(long groupId, Long... hosts) {
         cluster.client.createGroup(groupId, List.of(hosts)).join();
         assertEquals(1, cluster.execute(groupId, "add"));
@@ -364,7 +375,7 @@ class GroupRecoveryTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void startRebuildsALogWithADamagedTable(int restarts) throws Exception {
-        start("own", 1, false);
+        startWithSingleDatabase(false);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
         // Long entries keep the marked one out of the blocks of other groups.
@@ -400,7 +411,7 @@ class GroupRecoveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void stateOfAReplicaThatHasLostItsLogCanBeRestored(boolean durable) throws Exception {
-        start("own", 1, durable);
+        startWithSingleDatabase(durable);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
         run("snapshot take --group 7").expect(0);
@@ -439,7 +450,7 @@ class GroupRecoveryTest {
     }
 
     private void stopWithDeletedGroupAfterTheCatalog() throws Exception {
-        start("own", 1, false);
+        startWithSingleDatabase(false);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
         for (int i = 0; i < 9; i++) {
@@ -475,6 +486,50 @@ class GroupRecoveryTest {
         start("new", 1, false);
         run("snapshot restore ~/rest").expect(0);
         assertEquals(1, cluster.read(8));
+    }
+
+    @Test
+    void groupWithADamagedEntryInARotatingLogRecoversItWhileTheOthersGoOn() throws Exception {
+        start("own", 3, false);
+        createWithOneCommand(7, 1L, 2L, 3L);
+        createWithOneCommand(8, 1L);
+        // Long entries keep the marked one out of the blocks of other groups.
+        for (int i = 0; i < 5; i++) {
+            cluster.execute(7, i == 2 ? "tomorrow" : "add" + " ".repeat(70_000));
+        }
+        long applied = cluster.execute(7, "index");
+        CounterLogic.await(() -> cluster.server(1).status(7).join().appliedIndex() >= applied);
+        cluster.restart(1);
+        cluster.stop(1);
+        cluster.flipMarkedEntry(1, ".sst");
+        assertEquals(
+                List.of("clean", "damaged", "clean"),
+                inspect().expect(1).json().get("groups").findValuesAsText("verdict"));
+
+        cluster.restart(1);
+
+        assertEquals(2, cluster.execute(8, "add"));
+        CounterLogic.await(() -> cluster.server(1).status(7).join().appliedIndex() >= applied);
+        cluster.stop(1);
+        assertTrue(Files.exists(cluster.directory(1).resolve("log.set-aside")));
+    }
+
+    @Test
+    void hostThatWasMigratedToSegmentsAndUpgradedKeepsItsGroups() throws Exception {
+        startWithSingleDatabase(false);
+        createWithOneCommand(7, 1L);
+        String data = cluster.directory(1).toString();
+        cluster.stop(1);
+
+        assertTrue(Shell.run("storage", "upgrade", data).expect(0).out().contains("0.5.0 and earlier releases refuse"));
+        cluster.restart(1);
+        assertEquals(2, cluster.execute(7, "add"));
+        cluster.stop(1);
+        Shell.run("storage", "migrate", data, "--to", "segments").expect(0);
+
+        assertEquals("segments", inspect().expect(0).json().get("logStore").asText());
+        cluster.restart(1);
+        assertEquals(3, cluster.execute(7, "add"));
     }
 
     @Test

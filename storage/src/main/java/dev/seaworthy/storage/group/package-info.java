@@ -11,7 +11,8 @@
  * verdicts:
  *
  * <ul>
- *   <li>An entry or a header: <i>damaged</i> for its replica. The last commits: <i>damaged</i> for all.
+ *   <li>An entry or a header: <i>damaged</i> for its replica. A chunk of a {@code MultiplexedStore}: the same for each
+ *       replica with entries in it. The last commits, or any part of a segment: <i>damaged</i> for all.
  *   <li>Both copies of a vote, the start of a log, or a snapshot: <i>amnesia</i> for its replica. A block of a table:
  *       the same for each replica within its keys, after {@code LogSalvage} has copied the others.
  *   <li>Amnesia of the catalog, or damage to a registration, the counters, both bounds or LevelDB's manifest:
