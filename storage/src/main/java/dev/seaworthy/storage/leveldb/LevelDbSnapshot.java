@@ -65,18 +65,7 @@ public final class LevelDbSnapshot implements AutoCloseable {
      * below it.
      */
     public List<Map.Entry<byte[], byte[]>> before(byte[] key, int countMax) {
-        return page(key, countMax, new byte[0], pairs -> {
-            // The binding steps back and forth, and this version of LevelDB can lose its position when it turns
-            // forward.
-            byte[] position = pairs.peekNext().getKey();
-            if (!pairs.hasPrev()) {
-                return null;
-            }
-            pairs.seek(position);
-            Map.Entry<byte[], byte[]> previous = pairs.peekPrev();
-            pairs.seek(previous.getKey());
-            return previous;
-        });
+        return page(key, countMax, new byte[0], LevelDbReverseCursor::previous);
     }
 
     /** @param end the end of the store in the direction of the steps; null for the upper one */
