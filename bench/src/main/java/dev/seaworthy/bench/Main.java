@@ -6,6 +6,7 @@ import dev.seaworthy.bench.node.LargeStoreBench;
 import dev.seaworthy.bench.node.NodeBench;
 import dev.seaworthy.bench.node.RestartBench;
 import dev.seaworthy.bench.placement.PlacementBench;
+import dev.seaworthy.bench.scan.ScanBench;
 import dev.seaworthy.bench.typed.TypedBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
             NodeBench.class,
             PlacementBench.class,
             RestartBench.class,
+            ScanBench.class,
             TypedBench.class
         })
 public final class Main implements Runnable {
