@@ -25,8 +25,14 @@ final class MetricsWriter implements AutoCloseable {
     private final ExpositionFormats formats = ExpositionFormats.init();
     private final PrometheusRegistry process = new PrometheusRegistry();
     private final AllocationMeter allocations = new AllocationMeter(process);
+    private boolean hasJvmMetrics;
 
-    MetricsWriter() {
+    /** Waits for the first page, because the metrics of native memory create the MBean server, which delays a start. */
+    private synchronized void registerJvmMetrics() {
+        if (hasJvmMetrics) {
+            return;
+        }
+        hasJvmMetrics = true;
         // JvmMetrics would add its own counter of allocations, and keep the registry forever.
         JvmBufferPoolMetrics.builder().register(process);
         JvmClassLoadingMetrics.builder().register(process);
@@ -46,6 +52,7 @@ final class MetricsWriter implements AutoCloseable {
 
     /** @param accept the formats that the caller accepts */
     OpsResponse page(String accept, List<MetricSnapshot> own) {
+        registerJvmMetrics();
         List<MetricSnapshot> all = new ArrayList<>(own);
         process.scrape().forEach(all::add);
         ExpositionFormatWriter writer = writerFor(accept);
