@@ -8,6 +8,7 @@ import dev.seaworthy.bench.node.NodeBench;
 import dev.seaworthy.bench.node.RestartBench;
 import dev.seaworthy.bench.node.WatchBench;
 import dev.seaworthy.bench.placement.PlacementBench;
+import dev.seaworthy.bench.scan.ScanBench;
 import dev.seaworthy.bench.typed.TypedBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Spec;
             PlacementBench.class,
             RestartBench.class,
             TypedBench.class,
-            WatchBench.class
+            WatchBench.class,
+            ScanBench.class
         })
 public final class Main implements Runnable {
     @Spec
