@@ -398,7 +398,8 @@ public final class LevelDbStore implements OrderedStore {
     public byte[] get(byte[] key) {
         requireUsable();
         try {
-            return db.get(key, verified());
+            // Entries are rarely read twice, and a host may have many databases open.
+            return db.get(key, verified().fillCache(!KeyLayout.isEntryKey(key)));
         } catch (DBException e) {
             throw readFailure(e);
         }

@@ -2,6 +2,7 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class MultiplexedStoreTest {
-    private static final MultiplexedStore.Limits LIMITS = new MultiplexedStore.Limits(1024, 512, 2048);
+    private static final MultiplexedStore.Limits LIMITS = new MultiplexedStore.Limits(1024, 512, 2048, 200);
     private static final LogId IDLE = new LogId(1, 1);
     private static final LogId BUSY = new LogId(2, 1);
     private static final List<LogId> LOGS = List.of(IDLE, BUSY, new LogId(2, 7), new LogId(-1, 3));
@@ -122,6 +123,30 @@ class MultiplexedStoreTest {
         assertTrue(storedBytes() < 3 * LIMITS.keptBytes(), "bytes: " + storedBytes());
         store = open();
         assertEquals(idle, pairs());
+    }
+
+    @Test
+    void overwrittenRecordsCountAsGarbage() {
+        append(IDLE, 1, 2);
+
+        for (int i = 0; i < 100; i++) {
+            store.write(new WriteBatch().put(new byte[] {'V'}, new byte[VALUE_BYTES]), true);
+        }
+
+        assertNull(disk.get(KeyLayout.entryKey(0)));
+        assertEquals(2, pairs().size());
+    }
+
+    @Test
+    void largeDeletionBehindManyNeededEntriesIsFreedByFewSmallBatches() {
+        append(IDLE, 1, 200);
+        long neededBytes = storedBytes();
+        append(BUSY, 1, 1000);
+        delete(BUSY, 1, 1000);
+
+        LongStream.range(0, 60).forEach(unused -> store.write(new WriteBatch(), true));
+
+        assertTrue(storedBytes() < 2 * neededBytes, "bytes: " + storedBytes());
     }
 
     @Test

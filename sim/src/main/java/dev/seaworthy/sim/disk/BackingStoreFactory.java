@@ -43,8 +43,8 @@ public interface BackingStoreFactory {
         KeyedRandom random = new KeyedRandom(seed);
         return (node, disk) -> {
             DrawSequence draws = new DrawSequence(random, RandomStream.SEGMENTS, node, disk);
-            MultiplexedStore.Limits limits =
-                    new MultiplexedStore.Limits(256 << draws.below(8), 64 << draws.below(6), 512L * draws.below(4));
+            MultiplexedStore.Limits limits = new MultiplexedStore.Limits(
+                    256 << draws.below(8), 64 << draws.below(6), 512L * draws.below(4), 1024);
             return switch (draws.below(8)) {
                 case 0 -> new MultiplexedBackingStore(new SegmentBackingStore(draws, /* isShared= */ true), limits);
                 case 1 -> new MultiplexedBackingStore(new PackedBackingStore(0, 1024 << draws.below(5)), limits);

@@ -213,6 +213,9 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
             try {
                 Folders.deleteOrClear(Layout.logIn(data, LogStoreKind.SEGMENTS));
                 StateFolders.deleteCheckpoints(data);
+                if (isOfHost() && isOutdated()) {
+                    LevelDbSequence.deleteSubfolders(path());
+                }
             } catch (IOException left) {
                 full.addSuppressed(left);
                 throw full;

@@ -16,8 +16,10 @@ import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.HardStateRecord;
+import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
@@ -313,9 +315,16 @@ public final class SharedLog implements LogScheduler.Store {
     /** Stages the removal of a replica. Nothing else of it may be staged. */
     void remove(ReplicaId id, long catalogVersion) {
         logs.remove(id);
-        deleteAll(range(LOG, id), PointReadFallback.headKeys());
+        if (store instanceof MultiplexedStore indexed) {
+            // Without reading the entries, which could fail and would delay all groups.
+            journal.stage(indexed.deletionOf(LogId.of(prefix(LOG, id))));
+            deleteAll(range(LOG, id), KeyLayout.BEFORE_ENTRIES, PointReadFallback.headKeys());
+        } else {
+            deleteAll(range(LOG, id), AFTER_ALL, PointReadFallback.headKeys());
+        }
         deleteAll(
                 range(SLOTS, id),
+                AFTER_ALL,
                 Stream.of(Slot.values()).map(KeyedSlots::keyOf).toList());
         journal.stage(new WriteBatch().delete(prefix(REGISTRY, id)));
         setCounters(counters.afterChange(catalogVersion, -1));
@@ -325,10 +334,10 @@ public final class SharedLog implements LogScheduler.Store {
      * Succeeds despite damage. Entries that cannot be found then stay until the store is rebuilt. The other records
      * must not, because a recovered catalog gets the same prefix.
      */
-    private static void deleteAll(PrefixedStore range, List<byte[]> recordKeys) {
+    private static void deleteAll(PrefixedStore range, byte[] end, List<byte[]> recordKeys) {
         WriteBatch deletes = new WriteBatch();
         try {
-            range.scan(NOTHING, AFTER_ALL, (key, value) -> deletes.delete(key));
+            range.scan(NOTHING, end, (key, value) -> deletes.delete(key));
         } catch (StoreException unreadable) {
             recordKeys.forEach(deletes::delete);
         }
@@ -369,6 +378,9 @@ public final class SharedLog implements LogScheduler.Store {
         }
         try {
             logs.get(id).write(batch);
+        } catch (ShortageException e) {
+            // It could not open an older file to read an entry, and may be repeated.
+            throw e;
         } catch (StoreException e) {
             // It must not fail later calls for the whole store, and the batch must not be repeated.
             logs.remove(id);

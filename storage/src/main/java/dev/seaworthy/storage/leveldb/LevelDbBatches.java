@@ -1,5 +1,7 @@
 package dev.seaworthy.storage.leveldb;
 
+import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.records.ChunkRecord;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -59,6 +61,21 @@ final class LevelDbBatches implements LevelDbLogScan.Visitor {
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return "a batch is malformed";
         }
+    }
+
+    /** A host's batch has the entries of many groups, in chunks with checksums of their own. */
+    @Override
+    public void damagedRecord(long offset, byte[] data) {
+        Changes intactChunks = (key, value, at) -> {
+            if (value != null
+                    && KeyLayout.isEntryKey(key)
+                    && KeyLayout.indexOf(key) >= 0
+                    && ChunkRecord.isIntact(
+                            KeyLayout.indexOf(key), Arrays.copyOfRange(data, value.position(), value.limit()))) {
+                changes.onChange(key, value, at);
+            }
+        };
+        String unused = new LevelDbBatches(intactChunks).record(offset, data);
     }
 
     private void apply(ByteBuffer batch, int recordOffset) {

@@ -66,6 +66,9 @@ public final class LevelDbLogScan {
          * @return what is wrong with it, in a few words; null if it is sound
          */
         String record(long offset, byte[] data);
+
+        /** Called by {@link #visitSoundRecords} for a record that is complete, but has a wrong checksum. */
+        default void damagedRecord(long offset, byte[] data) {}
     }
 
     /**
@@ -97,6 +100,7 @@ public final class LevelDbLogScan {
 
     private int dataBytes;
     private boolean inRecord;
+    private boolean isRecordDamaged;
     private int recordAt;
     private int sound;
     private int records;
@@ -193,11 +197,17 @@ public final class LevelDbLogScan {
 
     private void scanPastDamage(int from, Visitor visitor) {
         for (int at = from; at < written; ) {
-            int end = soundFragmentEnd(at);
-            if (end < 0 || addFragment(at, end, visitor) != null) {
+            int soundEnd = soundFragmentEnd(at);
+            int end = soundEnd < 0 ? endOfUnsound(at) : soundEnd;
+            if (isRecordDamaged && isBeginning(at)) {
+                // The damage may have been in the type of the last fragment.
                 inRecord = false;
             }
-            at = end < 0 ? endOfUnsound(at) : end;
+            isRecordDamaged = soundEnd < 0 || inRecord && isRecordDamaged;
+            if (end != fragmentEnd(at) || end > fileBytes || addFragment(at, end, visitor) != null) {
+                inRecord = false;
+            }
+            at = end;
         }
     }
 
@@ -229,6 +239,10 @@ public final class LevelDbLogScan {
         dataBytes += size;
         inRecord = type == FIRST || type == MIDDLE;
         if (inRecord) {
+            return null;
+        }
+        if (isRecordDamaged) {
+            visitor.damagedRecord(recordAt, Arrays.copyOf(data, dataBytes));
             return null;
         }
         String wrong = visitor.record(recordAt, Arrays.copyOf(data, dataBytes));

@@ -17,7 +17,10 @@ final class ChunkIndex {
     /** For each entry, the low half of its chunk's number, and then the bytes that it takes there. */
     private final TreeMap<LogId, SparseLongArray> logs = new TreeMap<>();
 
-    /** For each chunk, the bytes of its runs, and then the number of its entries that are still needed. */
+    /**
+     * For each chunk, its {@linkplain ChunkRecord#storedBytesOf bytes}, and then the number of its entries that are
+     * still needed.
+     */
     private final SparseLongArray chunks = new SparseLongArray();
 
     private long first;
@@ -31,7 +34,7 @@ final class ChunkIndex {
 
     /** Takes the chunks in ascending order. */
     void apply(long number, byte[] chunk) {
-        long bytes = chunk.length - ChunkRecord.OVERHEAD_BYTES;
+        long bytes = ChunkRecord.storedBytesOf(chunk);
         storedBytes += bytes;
         chunks.set(number, bytes << Integer.SIZE);
         for (ChunkRecord.Run run : ChunkRecord.runsOf(chunk)) {
@@ -96,7 +99,8 @@ final class ChunkIndex {
 
     /** The lowest index of an entry from this one on; {@link Long#MAX_VALUE} if there is none. */
     long nextEntry(LogId log, long index) {
-        return logs.get(log).next(index);
+        SparseLongArray entries = logs.get(log);
+        return entries == null ? Long.MAX_VALUE : entries.next(index);
     }
 
     /** The logs with entries, without those whose keys are all less than this one. */

@@ -27,7 +27,7 @@ import java.util.SortedMap;
  * <ul>
  *   <li>A batch stays one batch of the store below, so its guarantees are unchanged.
  *   <li>Chunks are deleted oldest first, so a deletion never disappears before the entry that it has deleted.
- *   <li>The entries of an idle log would keep all later files. So once more than half of the chunks' bytes are garbage,
+ *   <li>The entries of an idle log would keep all later files. So once more than half of the stored bytes are garbage,
  *       a batch also copies what is still needed of the oldest chunks, and deletes those.
  *   <li>Votes and headers are not in chunks. If a chunk is lost, each log therefore notices by itself whether it lacks
  *       an entry or has an outdated one, and the others are not affected.
@@ -41,23 +41,36 @@ public final class MultiplexedStore implements OrderedStore {
     private static final byte RANGE_VERSION = 1;
     private static final int RANGE_BYTES = 1 + 2 * Long.BYTES + RecordChecksum.BYTES;
     private static final int DELETED_CHUNKS_PER_BATCH_MAX = 1 << 16;
-    private static final int COPY_STEPS_PER_BATCH_MAX = 8;
+    private static final int STEPS_WHEN_FULL = 8;
+
+    /** About what the store below adds to a batch, with the padding of segments. */
+    private static final int BATCH_OVERHEAD_BYTES = 256;
 
     /**
      * @param chunkBytes see {@link ChunkRecord#encode}
      * @param stepBytes space is freed each time that about this much has been written or deleted
      * @param keptBytes so much is not freed unless the disk is full. The store below then still has its previous file,
      *     which replaces a damaged first batch of the newest one
+     * @param cacheBytes the memory for chunks that were read
      */
-    public record Limits(int chunkBytes, long stepBytes, long keptBytes) {
-        public static final Limits DEFAULT = new Limits(64 << 10, 1 << 20, 32 << 20);
+    public record Limits(int chunkBytes, long stepBytes, long keptBytes, long cacheBytes) {
+        public static final Limits DEFAULT = new Limits(64 << 10, 1 << 20, 32 << 20, 24 << 20);
     }
 
     /** The records of one log in one chunk that have not been given away yet. */
     private record Cached(long number, LogId log, SortedMap<Long, byte[]> records) {}
 
+    /**
+     * The deletion of the chunks before {@code first}.
+     *
+     * @param copies their entries that are still needed
+     * @param isPartial whether it was limited by the size of one batch
+     */
+    private record Release(long first, List<WriteBatch.Change> copies, long copiedBytes, boolean isPartial) {}
+
     private final OrderedStore store;
     private final Limits limits;
+    private final ChunkCache cache;
     private ChunkIndex index = new ChunkIndex(0);
 
     /** The number of the next chunk. */
@@ -77,6 +90,7 @@ public final class MultiplexedStore implements OrderedStore {
     public MultiplexedStore(OrderedStore store, Limits limits) {
         this.store = store;
         this.limits = limits;
+        cache = new ChunkCache(limits.cacheBytes());
         try {
             load(store.get(RANGE_KEY));
         } catch (RuntimeException | Error e) {
@@ -139,25 +153,42 @@ public final class MultiplexedStore implements OrderedStore {
     @Override
     public void write(WriteBatch batch, boolean sync) {
         List<WriteBatch.Change> entries = new ArrayList<>(batch.changes().size());
-        boolean freesSpace = creditBytes >= limits.stepBytes();
-        long first = freesSpace
-                ? copyOldest(entries, creditBytes, limits.keptBytes(), index.liveBytes() + limits.keptBytes())
-                : index.first();
         WriteBatch below = new WriteBatch();
-        long addedBytes = 0;
-        // After the copies, so that a change of the same entry wins.
+        long entryBytes = 0;
+        long otherBytes = 0;
         for (WriteBatch.Change change : batch.changes()) {
+            int valueBytes = change.value() == null ? 0 : change.value().length;
             if (LogId.isEntryKey(change.key())) {
                 entries.add(change);
-                addedBytes += change.value() == null ? 0 : change.value().length;
+                entryBytes += valueBytes;
             } else {
                 assert !isOwnKey(change.key()) : KeyLayout.describe(change.key());
                 below.changes().add(change);
+                otherBytes += (otherBytes == 0 ? BATCH_OVERHEAD_BYTES : 0L) + change.key().length + valueBytes;
             }
         }
+        long earnedBytes = 2 * (entryBytes + otherBytes);
+        boolean freesSpace = creditBytes >= limits.stepBytes();
+        Release release = freesSpace
+                ? planRelease(
+                        limits.stepBytes() + earnedBytes, limits.keptBytes(), index.liveBytes() + limits.keptBytes())
+                : new Release(index.first(), List.of(), 0, false);
+        // Before the batch's own changes, so that those win.
+        entries.addAll(0, release.copies());
         long liveBytes = index.liveBytes();
-        append(below, entries, first, sync);
-        creditBytes = (freesSpace ? 0 : creditBytes) + 2 * addedBytes + Math.max(0, liveBytes - index.liveBytes());
+        append(below, entries, Math.toIntExact(otherBytes), release.first(), sync);
+        creditBytes = (freesSpace && !release.isPartial() ? 0 : Math.max(0, creditBytes - release.copiedBytes()))
+                + earnedBytes
+                + Math.max(0, liveBytes - index.liveBytes());
+    }
+
+    /** A batch that deletes all entries of a log. */
+    public WriteBatch deletionOf(LogId log) {
+        WriteBatch deletes = new WriteBatch();
+        for (long entry = index.nextEntry(log, 0); entry < Long.MAX_VALUE; entry = index.nextEntry(log, entry + 1)) {
+            deletes.delete(log.entryKey(entry));
+        }
+        return deletes;
     }
 
     private static boolean isOwnKey(byte[] key) {
@@ -165,28 +196,24 @@ public final class MultiplexedStore implements OrderedStore {
                 && Arrays.compareUnsigned(key, AFTER_OWN_KEYS) < 0;
     }
 
-    /**
-     * Decides which of the oldest chunks are deleted, and returns the number of the first one that stays.
-     *
-     * @param copies receives their entries that are still needed
-     * @param garbageBytesMax nothing is copied for less garbage than this
-     */
-    private long copyOldest(List<WriteBatch.Change> copies, long copyBytes, long keptBytes, long garbageBytesMax) {
-        long copyBytesMax = Math.min(copyBytes, COPY_STEPS_PER_BATCH_MAX * limits.stepBytes());
-        long limit = Math.min(end, index.first() + DELETED_CHUNKS_PER_BATCH_MAX);
+    /** @param garbageBytesMax nothing is copied for less garbage than this */
+    private Release planRelease(long copyBytesMax, long keptBytes, long garbageBytesMax) {
+        List<WriteBatch.Change> copies = new ArrayList<>();
         long storedBytes = index.storedBytes();
         long copiedBytes = 0;
         long number = index.first();
-        for (; number < limit && storedBytes > keptBytes; number++) {
-            if (index.isNeeded(number)) {
-                if (copiedBytes >= copyBytesMax || storedBytes + copiedBytes - index.liveBytes() <= garbageBytesMax) {
-                    break;
-                }
-                copiedBytes += copyNeeded(number, copies);
+        for (; number < end && storedBytes > keptBytes; number++) {
+            boolean isNeeded = index.isNeeded(number);
+            if (isNeeded && storedBytes + copiedBytes - index.liveBytes() <= garbageBytesMax) {
+                break;
+            } else if (isNeeded && copiedBytes >= copyBytesMax
+                    || number - index.first() == DELETED_CHUNKS_PER_BATCH_MAX) {
+                return new Release(number, copies, copiedBytes, true);
             }
+            copiedBytes += isNeeded ? copyNeeded(number, copies) : 0;
             storedBytes -= index.bytesOf(number);
         }
-        return number;
+        return new Release(number, copies, copiedBytes, false);
     }
 
     private long copyNeeded(long number, List<WriteBatch.Change> copies) {
@@ -205,8 +232,10 @@ public final class MultiplexedStore implements OrderedStore {
     }
 
     /** Changes nothing in memory if the store refuses the batch. */
-    private void append(WriteBatch below, List<WriteBatch.Change> entries, long first, boolean sync) {
-        List<byte[]> chunks = ChunkRecord.encode(entries, end, limits.chunkBytes());
+    private void append(WriteBatch below, List<WriteBatch.Change> entries, int otherBytes, long first, boolean sync) {
+        // For the cache, which needs the same neighbors in each batch. The sort is stable.
+        entries.sort(ChunkRecord::compareLogs);
+        List<byte[]> chunks = ChunkRecord.encode(entries, otherBytes, end, limits.chunkBytes());
         for (long number = index.first(); number < first; number++) {
             below.delete(KeyLayout.entryKey(number));
         }
@@ -222,6 +251,7 @@ public final class MultiplexedStore implements OrderedStore {
         store.write(below.put(RANGE_KEY, range), sync);
         chunks.forEach(chunk -> index.apply(end++, chunk));
         index.dropBefore(first);
+        cache.onBatchWritten();
     }
 
     /** Each call copies a bounded part, until less than one step of garbage is left. */
@@ -229,10 +259,9 @@ public final class MultiplexedStore implements OrderedStore {
     public void reclaimSpace() {
         // The copies need the space that the previous call has made free.
         store.reclaimSpace();
-        List<WriteBatch.Change> copies = new ArrayList<>();
-        long first = copyOldest(copies, Long.MAX_VALUE, 0, limits.stepBytes());
-        if (first > index.first()) {
-            append(new WriteBatch(), copies, first, true);
+        Release release = planRelease(STEPS_WHEN_FULL * limits.stepBytes(), 0, limits.stepBytes());
+        if (release.first() > index.first()) {
+            append(new WriteBatch(), release.copies(), 0, release.first(), true);
         }
     }
 
@@ -254,7 +283,13 @@ public final class MultiplexedStore implements OrderedStore {
                 || cached.number() != number
                 || !cached.log().equals(log)
                 || !cached.records().containsKey(entry)) {
-            cached = new Cached(number, log, ChunkRecord.recordsOf(read(number), log));
+            byte[] chunk = cache.get(number);
+            boolean isNew = chunk == null;
+            chunk = isNew ? read(number) : chunk;
+            cached = new Cached(number, log, ChunkRecord.recordsOf(chunk, log));
+            if (isNew && ChunkRecord.logsOf(chunk).size() > 1) {
+                cache.put(number, chunk);
+            }
         }
         return cached.records().remove(entry);
     }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
  *
  * <pre>
  *   0       version, 3; an {@code EntryRecord} has 1 here, and a {@link PackRecord} 2
- *   1..     runs of consecutive entries, in the order in which they take effect:
+ *   1..4    about how many bytes the other records of its batch take; 0 except in the first chunk of a batch
+ *   5..     runs of consecutive entries, in the order in which they take effect:
  *             group id (8), replica id (8), first index (8), count (4), negated if the entries are deleted
  *             otherwise for each entry, the size of its record (4), and the record
  *   last 4  CRC32C over the key and all of the above
@@ -24,12 +25,13 @@ import java.util.TreeMap;
  */
 public final class ChunkRecord {
     public static final int RUN_HEADER_BYTES = 3 * Long.BYTES + Integer.BYTES;
-    public static final int OVERHEAD_BYTES = 1 + RecordChecksum.BYTES;
 
     private static final byte VERSION = 3;
+    private static final int RUNS_AT = 1 + Integer.BYTES;
+    private static final int OVERHEAD_BYTES = RUNS_AT + RecordChecksum.BYTES;
 
     /** Reading an entry reads its whole chunk, so one with the entries of several logs is smaller by this factor. */
-    private static final int MIXED_DIVISOR = 16;
+    private static final int MIXED_DIVISOR = 32;
 
     /**
      * Entries from {@code first} up to {@code end}, exclusive.
@@ -47,17 +49,18 @@ public final class ChunkRecord {
     /**
      * Divides changes of {@linkplain LogId#isEntryKey entries} into chunks with consecutive numbers.
      *
+     * @param otherBytes if it is not 0, there is a chunk even without a change
      * @param bytesMax exceeded only by a chunk with a single change
      */
-    public static List<byte[]> encode(List<WriteBatch.Change> changes, long firstNumber, int bytesMax) {
+    public static List<byte[]> encode(List<WriteBatch.Change> changes, int otherBytes, long firstNumber, int bytesMax) {
         List<byte[]> chunks = new ArrayList<>();
-        for (int from = 0, to; from < changes.size(); from = to) {
+        for (int from = 0, to; from < changes.size() || chunks.isEmpty() && otherBytes > 0; from = to) {
             long bytes = 0;
             boolean isMixed = false;
             for (to = from; to < changes.size(); to++) {
                 WriteBatch.Change change = changes.get(to);
                 boolean continues = to > from && continuesRun(changes.get(to - 1), change);
-                isMixed |= !continues && !haveSameLog(changes.get(from), change);
+                isMixed |= !continues && compareLogs(changes.get(from), change) != 0;
                 long added = (continues ? 0L : RUN_HEADER_BYTES)
                         + (change.value() == null ? 0 : Integer.BYTES + change.value().length);
                 if (to > from && added > 0 && bytes + added > (isMixed ? bytesMax / MIXED_DIVISOR : bytesMax)) {
@@ -65,23 +68,29 @@ public final class ChunkRecord {
                 }
                 bytes += added;
             }
-            chunks.add(encodeOne(changes.subList(from, to), firstNumber + chunks.size(), Math.toIntExact(bytes)));
+            chunks.add(encodeOne(
+                    changes.subList(from, to),
+                    from == 0 ? otherBytes : 0,
+                    firstNumber + chunks.size(),
+                    Math.toIntExact(bytes)));
         }
         return chunks;
     }
 
-    private static boolean haveSameLog(WriteBatch.Change one, WriteBatch.Change other) {
-        return Arrays.equals(one.key(), 0, LogId.PREFIX_BYTES, other.key(), 0, LogId.PREFIX_BYTES);
+    /** The order of the logs of two changes of entries. */
+    public static int compareLogs(WriteBatch.Change one, WriteBatch.Change other) {
+        return Arrays.compareUnsigned(one.key(), 0, LogId.PREFIX_BYTES, other.key(), 0, LogId.PREFIX_BYTES);
     }
 
     private static boolean continuesRun(WriteBatch.Change previous, WriteBatch.Change next) {
         return LogId.indexOf(next.key()) == LogId.indexOf(previous.key()) + 1
                 && (previous.value() == null) == (next.value() == null)
-                && haveSameLog(previous, next);
+                && compareLogs(previous, next) == 0;
     }
 
-    private static byte[] encodeOne(List<WriteBatch.Change> changes, long number, int bytes) {
-        ByteBuffer out = ByteBuffer.allocate(OVERHEAD_BYTES + bytes).put(VERSION);
+    private static byte[] encodeOne(List<WriteBatch.Change> changes, int otherBytes, long number, int bytes) {
+        ByteBuffer out =
+                ByteBuffer.allocate(OVERHEAD_BYTES + bytes).put(VERSION).putInt(otherBytes);
         WriteBatch.Change previous = null;
         int countAt = 0;
         for (WriteBatch.Change change : changes) {
@@ -108,10 +117,15 @@ public final class ChunkRecord {
                 && RecordChecksum.matches(KeyLayout.entryKey(number), value);
     }
 
+    /** The bytes of the runs of an intact chunk, and of the other records that can be freed only together with it. */
+    public static long storedBytesOf(byte[] chunk) {
+        return (long) chunk.length - OVERHEAD_BYTES + BigEndian.getInt(chunk, 1);
+    }
+
     /** The runs of an intact chunk. */
     public static List<Run> runsOf(byte[] chunk) {
         List<Run> runs = new ArrayList<>();
-        ByteBuffer in = ByteBuffer.wrap(chunk, 1, chunk.length - OVERHEAD_BYTES);
+        ByteBuffer in = ByteBuffer.wrap(chunk, RUNS_AT, chunk.length - OVERHEAD_BYTES);
         while (in.hasRemaining()) {
             LogId log = new LogId(in.getLong(), in.getLong());
             long first = in.getLong();
@@ -128,13 +142,18 @@ public final class ChunkRecord {
     /** The last record that an intact chunk puts for each entry of one log, by index. */
     public static SortedMap<Long, byte[]> recordsOf(byte[] chunk, LogId log) {
         SortedMap<Long, byte[]> records = new TreeMap<>();
-        for (Run run : runsOf(chunk)) {
-            if (!run.isDeleted() && run.log().equals(log)) {
-                int at = run.offset();
-                for (long index = run.first(); index < run.end(); index++) {
-                    int from = at + Integer.BYTES;
-                    at = from + BigEndian.getInt(chunk, at);
-                    records.put(index, Arrays.copyOfRange(chunk, from, at));
+        // Without runsOf, because a start calls this for nearly every entry of a host with many busy groups.
+        for (int at = RUNS_AT; at < chunk.length - RecordChecksum.BYTES; ) {
+            boolean isWanted = BigEndian.getLong(chunk, at) == log.groupId()
+                    && BigEndian.getLong(chunk, at + Long.BYTES) == log.replicaId();
+            long first = BigEndian.getLong(chunk, at + 2 * Long.BYTES);
+            int count = BigEndian.getInt(chunk, at + 3 * Long.BYTES);
+            at += RUN_HEADER_BYTES;
+            for (int i = 0; i < count; i++) {
+                int from = at + Integer.BYTES;
+                at = from + BigEndian.getInt(chunk, at);
+                if (isWanted) {
+                    records.put(first + i, Arrays.copyOfRange(chunk, from, at));
                 }
             }
         }

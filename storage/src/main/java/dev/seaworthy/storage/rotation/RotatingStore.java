@@ -45,7 +45,7 @@ public final class RotatingStore implements OrderedStore {
     private static final int DATABASES_PER_SIZE = 16;
 
     /** The same for a shared store, whose ranges change once in many batches. */
-    private static final int SHARED_DATABASES_PER_SIZE = 256;
+    private static final int SHARED_DATABASES_PER_SIZE = 1024;
 
     /** More unneeded databases than this are worth a rotation before the newest one is full. */
     private static final int UNNEEDED_DATABASES_MAX = 4;
@@ -414,10 +414,11 @@ public final class RotatingStore implements OrderedStore {
     @Override
     public void reclaimSpace() {
         change(() -> {
-            if (ranges.databases().containsAll(existing.headSet(newest))) {
-                open.get(newest).reclaimSpace();
-            } else {
+            if (!ranges.databases().containsAll(existing.headSet(newest))) {
                 rotate();
+            } else if (onLoss == null || neededOlder == 0) {
+                // A shared store deletes its oldest entries first. Compacting any earlier would only make tables.
+                open.get(newest).reclaimSpace();
             }
         });
     }

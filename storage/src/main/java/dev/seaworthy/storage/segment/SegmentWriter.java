@@ -87,8 +87,11 @@ public final class SegmentWriter {
      */
     public void write(WriteBatch batch) {
         int bytesMax = SegmentBatch.bytesMax(batch);
-        ensureSpace(Sectors.spaceFor(bytesMax) + options.reserveBytes());
-        if (offset >= options.segmentBytes() && (!index.isShared() || offset >= sharedBytesMin)) {
+        boolean isFull = offset >= options.segmentBytes() && (!index.isShared() || offset >= sharedBytesMin);
+        // The records of a member fit into the reserve.
+        long recordBytes = isFull && index.isShared() ? Sectors.spaceFor(SegmentBatch.bytesMax(records())) : 0;
+        ensureSpace(recordBytes + Sectors.spaceFor(bytesMax) + options.reserveBytes());
+        if (isFull) {
             beginSegment();
         }
         append(batch, bytesMax);
@@ -103,10 +106,15 @@ public final class SegmentWriter {
         files.syncNames();
         segment++;
         offset = 0;
-        WriteBatch records = new WriteBatch();
-        index.records().forEach(records::put);
+        WriteBatch records = records();
         append(records, SegmentBatch.bytesMax(records));
         sharedBytesMin = (long) MergedScan.FILE_BYTES_PER_RECORD_BYTE * offset;
+    }
+
+    private WriteBatch records() {
+        WriteBatch records = new WriteBatch();
+        index.records().forEach(records::put);
+        return records;
     }
 
     /** Whether the next batch will record that further files are not needed. */

@@ -162,6 +162,20 @@ class HostLogTest {
         assertTrue(Files.exists(data.resolve("log.set-aside")));
     }
 
+    @Test
+    void damagedBatchInAnOlderDatabaseCostsOnlyTheChunkWithTheDamage() throws IOException {
+        create(LogStoreKind.LEVELDB);
+        appendMebibytes(1, 30);
+        LogEntry beside = new LogEntry(4, 2, EntryKind.COMMAND, 0, new byte[10]);
+        log.write(IDLE, new StorageBatch(++ioSeq, null, 0, null, List.of(beside)));
+        append(BUSY, 31, 1, "marked", MIB);
+        appendMebibytes(32, 30);
+        close();
+        flip(".log", "marked");
+
+        assertEquals(List.of("clean 0", "clean 4", "damaged 30"), summaryOf(open()));
+    }
+
     private void createWithDamage(int soundEntries, String suffix) throws IOException {
         create(LogStoreKind.LEVELDB);
         appendMebibytes(1, soundEntries);
