@@ -5,27 +5,25 @@ import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a throwaway node on the loopback interface, the usual commands against it, and a {@link TrainingCluster}, so
- * that the JVM can record which classes they load. The launcher makes its class data archive from that record.
+ * Runs a throwaway node on the loopback interface, and the usual commands against it, so that the JVM can record which
+ * classes they load. The launcher makes its class data archive from that record.
  */
 public final class StartupTraining {
-    static final String INCOMPLETE = "the class cache will not cover TLS and restarts";
-
     private static final List<String> CLIENT_COMMANDS =
             List.of("put a 1", "get a", "get a --json", "lease grant 5s", "status", "member list", "delete a");
 
     private StartupTraining() {}
 
     /** Takes an empty folder for the node, and ends the JVM with 0 if all commands have succeeded. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);
         List<HostPort> ports = LoopbackPorts.free(2);
         run("init", "--dir=" + folder, "--clients=1=" + ports.get(0), "--peers=1=" + ports.get(1));
@@ -37,13 +35,8 @@ public final class StartupTraining {
             // The launcher runs this at a low priority, possibly beside a busy node.
             run((command + " --timeout=5m --endpoints=" + ports.get(0)).split(" "));
         }
-        try {
-            // Only this account can read a temporary folder, and with it the key.
-            TrainingCluster.run(Files.createTempDirectory(folder, "cluster"));
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            // The classes that have been recorded until now are most of the gain.
-            LoggerFactory.getLogger(StartupTraining.class).warn(INCOMPLETE, e);
-        }
+        // Loads most of what a node with TLS needs, without a certificate.
+        GrpcSslContexts.forClient().build().newEngine(ByteBufAllocator.DEFAULT).beginHandshake();
         System.exit(ExitCode.CLEAN);
     }
 
