@@ -119,7 +119,8 @@ public final class StorageCommand implements Runnable {
             name = "upgrade",
             mixinStandardHelpOptions = true,
             description =
-                    "Give a log in LevelDB the faster format of new data, which rules out a rollback to 0.3.0, and for a host to 0.5.0.",
+                    "Give a log in LevelDB the faster format of new data. That rules out a rollback to 0.3.0, and for a"
+                            + " host to 0.5.0.",
             footer = "0 the log has the newest format, 2 bad usage, or the data is in use, is damaged or cannot be "
                     + "written.")
     int upgrade(@Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
