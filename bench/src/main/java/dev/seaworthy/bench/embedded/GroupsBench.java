@@ -45,8 +45,8 @@ public final class GroupsBench implements Callable<Integer> {
             names = "--systems",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "jraft, ratis, host, host_segments. Each is compared with those before it. Default: the first three.")
+            description = "jraft, ratis, host, host_segments. Each is compared with those before it."
+                    + " Default: the first three.")
     private List<GroupSystem> systems = List.of(GroupSystem.JRAFT, GroupSystem.RATIS, GroupSystem.HOST);
 
     @Option(names = "--groups", paramLabel = "N", description = "Default: 1000.")

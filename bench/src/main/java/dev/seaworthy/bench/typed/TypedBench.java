@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Commands per second of a typed service and of the same one in bytes, in memory and on LevelDB."
-                + " Three members and their caller share this JVM. With --against or --jraft, compares the typed service"
+                + " Three members and their caller share this JVM. With --against or --jraft,"
+                + " compares the typed service"
                 + " with another release or with SOFAJRaft instead, each on three processes.")
 public final class TypedBench implements Callable<Integer> {
     static final int ACCOUNTS = 100_000;

@@ -1,8 +1,10 @@
 package dev.seaworthy.storage.group;
 
 import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import java.util.Arrays;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -58,6 +60,21 @@ public final class PrefixedStore implements OrderedStore {
                 prefixed(from),
                 prefixed(to),
                 (key, value) -> visitor.pair(Arrays.copyOfRange(key, prefix.length, key.length), value));
+    }
+
+    /**
+     * Deletes the keys of a log or of its slots below this one, and succeeds despite damage. Entries that cannot be
+     * found then stay until the store is rebuilt. The other records must not, because a recovered catalog gets the same
+     * prefix.
+     */
+    void deleteBefore(byte[] end, List<byte[]> recordKeys) {
+        WriteBatch deletes = new WriteBatch();
+        try {
+            scan(new byte[0], end, (key, value) -> deletes.delete(key));
+        } catch (StoreException unreadable) {
+            recordKeys.forEach(deletes::delete);
+        }
+        write(deletes, true);
     }
 
     @Override

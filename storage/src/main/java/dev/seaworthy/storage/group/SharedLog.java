@@ -318,30 +318,16 @@ public final class SharedLog implements LogScheduler.Store {
         if (store instanceof MultiplexedStore indexed) {
             // Without reading the entries, which could fail and would delay all groups.
             journal.stage(indexed.deletionOf(LogId.of(prefix(LOG, id))));
-            deleteAll(range(LOG, id), KeyLayout.BEFORE_ENTRIES, PointReadFallback.headKeys());
+            range(LOG, id).deleteBefore(KeyLayout.BEFORE_ENTRIES, PointReadFallback.headKeys());
         } else {
-            deleteAll(range(LOG, id), AFTER_ALL, PointReadFallback.headKeys());
+            range(LOG, id).deleteBefore(AFTER_ALL, PointReadFallback.headKeys());
         }
-        deleteAll(
-                range(SLOTS, id),
-                AFTER_ALL,
-                Stream.of(Slot.values()).map(KeyedSlots::keyOf).toList());
+        range(SLOTS, id)
+                .deleteBefore(
+                        AFTER_ALL,
+                        Stream.of(Slot.values()).map(KeyedSlots::keyOf).toList());
         journal.stage(new WriteBatch().delete(prefix(REGISTRY, id)));
         setCounters(counters.afterChange(catalogVersion, -1));
-    }
-
-    /**
-     * Succeeds despite damage. Entries that cannot be found then stay until the store is rebuilt. The other records
-     * must not, because a recovered catalog gets the same prefix.
-     */
-    private static void deleteAll(PrefixedStore range, byte[] end, List<byte[]> recordKeys) {
-        WriteBatch deletes = new WriteBatch();
-        try {
-            range.scan(NOTHING, end, (key, value) -> deletes.delete(key));
-        } catch (StoreException unreadable) {
-            recordKeys.forEach(deletes::delete);
-        }
-        range.write(deletes, true);
     }
 
     /** Stages a new {@link #catalogVersion}, unless that is as high already. */

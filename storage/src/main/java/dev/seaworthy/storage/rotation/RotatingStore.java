@@ -41,12 +41,6 @@ public final class RotatingStore implements OrderedStore {
     /** About what a change takes in LevelDB's memory beyond its key and value. */
     private static final int CHANGE_OVERHEAD_BYTES = 32;
 
-    /** A batch may store the range of every database, so in a very long log their size doubles after so many. */
-    private static final int DATABASES_PER_SIZE = 16;
-
-    /** The same for a shared store, whose ranges change once in many batches. */
-    private static final int SHARED_DATABASES_PER_SIZE = 1024;
-
     /** More unneeded databases than this are worth a rotation before the newest one is full. */
     private static final int UNNEEDED_DATABASES_MAX = 4;
 
@@ -57,7 +51,7 @@ public final class RotatingStore implements OrderedStore {
     private static final int DELETIONS_PER_DATABASE = 8;
 
     private final DatabaseSequence sequence;
-    private final long databaseBytes;
+    private final DatabaseSize size;
     private final int packBytesMax;
     private final NavigableSet<Long> existing;
 
@@ -126,7 +120,7 @@ public final class RotatingStore implements OrderedStore {
     private RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax, Runnable onLoss) {
         this.onLoss = onLoss;
         this.sequence = sequence;
-        this.databaseBytes = databaseBytes;
+        size = new DatabaseSize(databaseBytes, /* isShared= */ onLoss != null);
         this.packBytesMax = packBytesMax;
         existing = new TreeSet<>(sequence.numbers());
         newest = existing.isEmpty() ? 0 : existing.last();
@@ -242,24 +236,16 @@ public final class RotatingStore implements OrderedStore {
     public void write(WriteBatch batch, boolean sync) {
         change(() -> {
             if (damage == null
-                    && (newestBytes >= newestBytesMax()
+                    && (newestBytes >= size.bytesMax(neededOlder, recordBytes)
                             || existing.size() - 1 - neededOlder > UNNEEDED_DATABASES_MAX)) {
                 rotateKeeping(ranges.databases(), UNNEEDED_DATABASES_MAX);
             } else if (!obsolete.isEmpty()
-                    && newestBytes - newestBytesAtDeletion >= databaseBytes / DELETIONS_PER_DATABASE) {
+                    && newestBytes - newestBytesAtDeletion >= size.bytes() / DELETIONS_PER_DATABASE) {
                 delete(obsolete.first());
                 newestBytesAtDeletion = newestBytes;
             }
             append(batch);
         });
-    }
-
-    private long newestBytesMax() {
-        return onLoss == null
-                ? databaseBytes << (neededOlder / DATABASES_PER_SIZE)
-                : Math.max(
-                        databaseBytes << (neededOlder / SHARED_DATABASES_PER_SIZE),
-                        MergedScan.FILE_BYTES_PER_RECORD_BYTE * recordBytes);
     }
 
     private void change(Runnable steps) {
