@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,9 +60,20 @@ class ReleasedStateMachinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.3.0, 4, in-memory", "0.3.0, 4, on-disk", "0.4.0, 6, in-memory", "0.4.0, 6, on-disk"})
-    void hostKeepsItsCatalogAndGroups(String release, int format, String kind) throws Exception {
+    @CsvSource({
+        "0.3.0, 4, in-memory, inspect",
+        "0.3.0, 4, on-disk, inspect",
+        "0.4.0, 6, in-memory, inspect",
+        "0.4.0, 6, on-disk, inspect",
+        "0.3.0, 8, on-disk, upgrade",
+        "0.4.0, 8, in-memory, upgrade",
+        "0.4.0, 9, on-disk, migrate --to=segments"
+    })
+    void hostKeepsItsCatalogAndGroups(String release, int format, String kind, String command) throws Exception {
         ReleasedDataTest.unzip(ReleasedDataTest.THIRD.resolveSibling(release).resolve("hosts.zip"), home);
+        Shell.run(Stream.concat(Stream.of(("storage " + command).split(" ")), Stream.of(home + "/" + kind))
+                        .toArray(String[]::new))
+                .expect(0);
         assertTrue(Files.readString(home.resolve(kind + "/identity")).contains("format " + format));
         try (GroupServer host = startHost(kind, home.resolve(kind));
                 GroupClient client = new GroupClient(

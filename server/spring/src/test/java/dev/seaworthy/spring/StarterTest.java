@@ -274,11 +274,13 @@ class StarterTest {
                 List.of(ClinicApplication.class),
                 PROBES,
                 "--seaworthy.groups=4",
+                "--seaworthy.log-store=segments",
                 "--seaworthy.node-id=1",
                 "--seaworthy.members=1=127.0.0.1:0",
                 "--seaworthy.client-address=127.0.0.1:0",
                 "--seaworthy.directory=" + data)) {
             long visit = app.getBean(Clinic.class).book("Ada");
+            assertTrue(Files.isDirectory(data.resolve("segments")));
             Shards shards = app.getBean(GroupServer.class).client().shards(4);
             for (long id = 1; id <= 4; id++) {
                 assertEquals(

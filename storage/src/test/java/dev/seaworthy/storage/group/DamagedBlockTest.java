@@ -20,6 +20,7 @@ import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.WriteBatch;
@@ -137,6 +138,24 @@ class DamagedBlockTest {
 
         assertClean(ENTRIES, group);
         assertEquals(VOTE, group.restored().hardState());
+    }
+
+    @Test
+    void batchThatLacksAFileDescriptorToReadAnEntryCanBeRepeated() {
+        SharedLog log = open(new DamagedStore());
+        log.openReplicas(0);
+        ReplicaId catalog = new ReplicaId(0, SELF);
+        StorageBatch truncation = new StorageBatch(1, null, ENTRIES, null, List.of());
+        failsGet = key -> {
+            throw new ShortageException("a file cannot be opened", "Too many open files");
+        };
+        assertThrows(ShortageException.class, () -> log.write(catalog, truncation));
+
+        failsGet = key -> false;
+        log.write(catalog, truncation);
+        log.commit();
+
+        assertClean(ENTRIES - 1, open(files.store()).openReplicas(0).get(0));
     }
 
     @Test

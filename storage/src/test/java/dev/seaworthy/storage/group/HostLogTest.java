@@ -149,6 +149,30 @@ class HostLogTest {
         assertEquals(List.of("clean 0", "clean 3", "clean 320"), summaryOf(open()));
     }
 
+    /** Tables count twice against the free space, which would end the copying before it reaches the garbage. */
+    @Test
+    void fullDiskFreesARemovedGroupBehindAnIdleOneWithoutWritingTables() throws IOException {
+        create(LogStoreKind.LEVELDB);
+        LongStream.range(4, 64).forEach(index -> append(IDLE, index, 1, "idle", MIB));
+        appendMebibytes(1, 50);
+        log.remove(BUSY, 3);
+        log.commit();
+
+        for (int step = 0; step < 20; step++) {
+            log.freeSpace();
+            log.commit();
+        }
+        close();
+
+        long bytes = DiskSpace.bytesBelow(data.resolve("log"));
+        assertTrue(bytes < 85 * MIB, "bytes: " + bytes);
+        try (Stream<Path> all = Files.walk(data.resolve("log"))) {
+            assertEquals(
+                    List.of(), all.filter(it -> it.toString().endsWith(".sst")).toList());
+        }
+        assertEquals(List.of("clean 0", "clean 63"), summaryOf(open()));
+    }
+
     /** The first database has a table, because it was opened twice. The second one has none. */
     @ParameterizedTest
     @CsvSource({"5, .sst", "30, .log"})
