@@ -94,9 +94,9 @@ class FlippedBitTest {
             Set<String> kinds = new TreeSet<>(files().map(this::kindOf).toList());
             cluster.start(VICTIM, CODE);
             cluster.awaitHealth();
+            String logTable = kind.isHost() ? "log/db-N/N.sst" : "log/N.sst";
             assertTrue(
-                    kinds.containsAll(List.of("log/N.sst", "snapshots/N", "state/current/tables/N.sst")),
-                    kinds::toString);
+                    kinds.containsAll(List.of(logTable, "snapshots/N", "state/current/tables/N.sst")), kinds::toString);
 
             for (String files : kinds) {
                 String log = damageAndStart(files, kind.isHost());

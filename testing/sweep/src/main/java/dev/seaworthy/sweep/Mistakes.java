@@ -116,7 +116,9 @@ final class Mistakes {
                 () -> DataDirectory.open(data, SweptMember.IDENTITY),
                 () -> Inspector.verify(data),
                 // A host can have either built-in store, but no other.
-                () -> LogMigration.migrate(data, Migration.CUSTOM),
+                data.endsWith("host")
+                        ? () -> LogMigration.migrate(data, Migration.CUSTOM)
+                        : () -> LogMigration.migrate(data, LogStoreKind.SEGMENTS),
                 () -> recover(data, SweptMember.machine(false), 0));
     }
 
