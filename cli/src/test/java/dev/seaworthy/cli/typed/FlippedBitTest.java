@@ -160,6 +160,10 @@ class FlippedBitTest {
     private void follow(String log, boolean isHost) throws Exception {
         Matcher advice = ADVICE.matcher(log);
         assertTrue(advice.find(), log);
+        // The start that has announced a rebuild also runs it, and then names what that could not repair.
+        if (advice.group("restart") != null && !advice.find()) {
+            assertTrue(advice.find(0));
+        }
         if (cluster.isRunning(VICTIM)) {
             assertTrue(isHost, log);
             if (advice.group("restart") == null) {
