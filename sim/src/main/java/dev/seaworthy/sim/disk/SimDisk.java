@@ -39,6 +39,7 @@ public final class SimDisk {
 
     private final LevelDbModel files = new LevelDbModel(this);
     private long written;
+    private long writtenAtOpening;
 
     private SimStore open;
     private boolean full;
@@ -96,6 +97,7 @@ public final class SimDisk {
             throw new StoreException("the disk is in use by another process: crash it or close its store first");
         }
         open = new SimStore(this);
+        writtenAtOpening = written;
         if (backingStore != null) {
             open.standOn(backingStore, deferredChanges);
             deferredChanges = new WriteBatch();
@@ -180,6 +182,10 @@ public final class SimDisk {
                 undo(write);
                 files.onLost(write);
                 lostBatches += write.slot == null ? 1 : 0;
+                if (write.slot == null && write.number <= writtenAtOpening) {
+                    // Its sync had failed, and the real store has made it durable when it was opened again.
+                    detachBackingStore();
+                }
             }
         }
         if (torn && first != null && first.slot != null && first.asked) {

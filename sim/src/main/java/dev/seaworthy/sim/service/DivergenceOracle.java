@@ -100,6 +100,17 @@ public final class DivergenceOracle {
                         .allMatch(it -> it != null && it.differsForGood());
     }
 
+    /**
+     * Whether a learner gets no entries, because its replay is known to differ and a snapshot has yet to correct that.
+     */
+    boolean awaitsCorrection(int node) {
+        Source source = current.get(node);
+        return source != null
+                && source.isOfReplay
+                && !source.isCorrected
+                && reported.stream().anyMatch(it -> it.member().nodeId() == node);
+    }
+
     /** Returns the source for a replica that starts. */
     public DigestSource onStarting(int node, DigestSource real, DivergencePolicy policy) {
         onRestored();

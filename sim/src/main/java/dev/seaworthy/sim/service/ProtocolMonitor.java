@@ -162,6 +162,11 @@ public final class ProtocolMonitor implements ReplicaObserver {
             for (Member differing : owner.service().divergences().onLed(node, entry)) {
                 snapshotSchedule.repairs();
                 conformance.onCorrection(differing, entry.index());
+                if (oracles.committedConfiguration().learners().contains(differing)
+                        && owner.service().runs(differing)) {
+                    // It gets no entries from here on, although the leader has yet to save the snapshot.
+                    owner.service().onSnapshotNeeded((int) differing.nodeId());
+                }
             }
         }
         owner.onAppended(entry);

@@ -376,6 +376,7 @@ public final class ServiceModel {
             boolean isOpen = isLed
                     && isHealthy(node)
                     && isMember(node)
+                    && !divergences().awaitsCorrection(node)
                     && (isStrict && follows(node) || hasCaughtUp(node, leader));
             followsSinceNanos[node] = isOpen ? Math.min(followsSinceNanos[node], world.now()) : NEVER;
         }
