@@ -65,6 +65,8 @@ final class RecoveryOperator implements Operator, AutoCloseable {
     /** The groups of which the last recovery has found no data. */
     final List<Long> lost = new ArrayList<>();
 
+    private boolean hasReadOfDivergence;
+
     /** What a disaster checks or disturbs when a call arrives. */
     interface Disaster {
         ReplicaImage load(long groupId, byte[] backup) throws IOException;
@@ -179,8 +181,15 @@ final class RecoveryOperator implements Operator, AutoCloseable {
         return true;
     }
 
+    /** A survivor that has halted for an injected divergence needs it. The oracles still judge what is lost. */
+    @Override
+    public boolean accepts(Remedy.Accept loss) {
+        return loss == Remedy.Accept.DAMAGE && hasReadOfDivergence;
+    }
+
     @Override
     public void onWarning(String warning) {
+        hasReadOfDivergence |= warning.contains(Remedy.Accept.DAMAGE.option) && warning.contains("from the majority");
         trace("reads: " + warning);
     }
 
