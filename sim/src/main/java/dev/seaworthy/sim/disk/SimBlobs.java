@@ -180,7 +180,7 @@ public final class SimBlobs {
     public void flipBit(String name, long what) {
         Blob blob = named.get(name);
         blob.bytes = blob.bytes.clone();
-        SimDisk.flipBit(blob.bytes, what);
+        StoredBytes.flipBit(blob.bytes, what);
     }
 
     /** The machine loses power. After that, the process's store refuses every call. */
@@ -291,7 +291,7 @@ public final class SimBlobs {
             }
             byte[] read = Arrays.copyOfRange(blob.bytes, (int) offset, (int) offset + bytes);
             if (flipsReads && bytes > 0) {
-                SimDisk.flipBit(read, 0);
+                StoredBytes.flipBit(read, 0);
             }
             return read;
         }

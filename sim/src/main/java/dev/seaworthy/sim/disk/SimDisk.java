@@ -242,7 +242,7 @@ public final class SimDisk {
         beginDamage();
         flipped = true;
         byte[] value = pairs.get(key).clone();
-        flipBit(value, what);
+        StoredBytes.flipBit(value, what);
         set(new WriteBatch.Change(key, value));
         deferredChanges.changes().add(new WriteBatch.Change(key, value));
     }
@@ -262,17 +262,13 @@ public final class SimDisk {
     /** Damages the disk by flipping one bit of a slot. */
     public void flip(Slot slot, long what) {
         byte[] value = slots.get(slot).clone();
-        flipBit(value, what);
+        StoredBytes.flipBit(value, what);
         overwrite(slot, value);
     }
 
     /** Whether a fault has ever flipped a bit. */
     public boolean hasFlippedBits() {
         return flipped;
-    }
-
-    static void flipBit(byte[] bytes, long what) {
-        bytes[(int) (what / Byte.SIZE)] ^= (byte) (0x80 >> what % Byte.SIZE);
     }
 
     /**
@@ -428,7 +424,9 @@ public final class SimDisk {
         for (int i = 0; i < changes.size(); i++) {
             byte[] key = changes.get(i).key().clone();
             replaced.add(new WriteBatch.Change(
-                    key, set(new WriteBatch.Change(key, copy(changes.get(i).value())))));
+                    key,
+                    set(new WriteBatch.Change(
+                            key, StoredBytes.copy(changes.get(i).value())))));
         }
         undoLog.add(new UnsyncedWrite(++written, replaced, null, null));
         files.onWritten(undoLog.get(undoLog.size() - 1), batch);
@@ -478,7 +476,7 @@ public final class SimDisk {
     }
 
     byte[] value(byte[] key) {
-        return copy(pairs.get(key));
+        return StoredBytes.copy(pairs.get(key));
     }
 
     TreeMap<byte[], byte[]> pairs() {
@@ -498,9 +496,5 @@ public final class SimDisk {
     /** Applies a change. Returns the value it replaced; null if there was none. */
     private byte[] set(WriteBatch.Change change) {
         return change.value() == null ? pairs.remove(change.key()) : pairs.put(change.key(), change.value());
-    }
-
-    static byte[] copy(byte[] bytes) {
-        return bytes == null ? null : bytes.clone();
     }
 }
