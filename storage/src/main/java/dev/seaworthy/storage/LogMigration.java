@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 /**
  * Moves the log of a member's or a host's data directory to another {@linkplain LogStoreKind kind of store}. The
  * records are copied as they are, so marks, hard state and snapshots stay valid. A copy has the oldest format of its
- * kind, so that a migration never prevents a rollback to an earlier release; only {@link #upgradeFormat} does.
+ * kind, which the most releases can open. A host's segments, and the formats of {@link #upgradeFormat}, prevent a
+ * rollback to earlier releases.
  *
  * <p>The format in the file {@code identity} says which store counts. That file is replaced in one atomic step, after
  * the copy is durable and has been read back, and before the original is deleted. After a crash at any moment, a node
@@ -139,8 +140,7 @@ public final class LogMigration {
     }
 
     private static <T> T locked(Path data, Steps<T> steps) {
-        StoreIdentity identity =
-                HostDirectory.isOfHost(data) ? HostDirectory.identityOf(data) : DataDirectory.identityOf(data);
+        StoreIdentity identity = OwnerMarkers.ownerOf(data);
         OwnerMarkers.require(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {

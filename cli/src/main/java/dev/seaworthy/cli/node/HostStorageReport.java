@@ -10,11 +10,13 @@ import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.log.MultiplexedStore;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -42,7 +44,8 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                     replicas.put(id, found);
                     progress.add("reading group " + id, contents ? snapshotBytes(found) : 0);
                 }
-                return new HostStorageReport(identity, contents ? readAll(files, progress) : files.verdict(), replicas);
+                return new HostStorageReport(
+                        identity, contents ? readAll(directory, files, progress) : files.verdict(), replicas);
             });
         } catch (DamagedStoreException e) {
             Verdict verdict =
@@ -58,7 +61,7 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                 .sum();
     }
 
-    private static Verdict readAll(HostDirectory files, ByteProgress progress) {
+    private static Verdict readAll(Path directory, HostDirectory files, ByteProgress progress) {
         try {
             files.store()
                     .scan(
@@ -67,10 +70,20 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                             (key, value) -> progress.add("reading the log", value.length));
             return MultiplexedStore.skippedDamageOf(files.store())
                     .map(HostStorageReport::damaged)
-                    .orElse(files.verdict());
+                    .orElseGet(() -> withSkippedDamage(directory, files.verdict()));
         } catch (DamagedStoreException e) {
             return damaged(e.reason());
         }
+    }
+
+    private static Verdict withSkippedDamage(Path directory, Verdict verdict) {
+        Optional<String> skipped = verdict instanceof Verdict.Damaged
+                ? Optional.empty()
+                : LogFolder.ofHost(directory).skippedDamage();
+        return skipped.isEmpty()
+                ? verdict
+                : new Verdict.Damaged(
+                        1, 0, skipped.get() + ". No replica needs that part, so the host starts; check the disk");
     }
 
     private static Verdict damaged(String reason) {

@@ -131,13 +131,16 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
             case IdentityFile.PACKED_FORMAT -> new PackedStore(opener.apply(folder));
             case IdentityFile.ROTATING_HOST_FORMAT ->
                 new MultiplexedStore(
-                        RotatingStore.shared(
-                                LevelDbSequence.inSubfolders(folder, levelDb, opener), databaseBytes, onLoss),
+                        RotatingStore.shared(sequenceIn(folder, opener), databaseBytes, onLoss),
                         MultiplexedStore.Limits.DEFAULT);
-            default ->
-                new RotatingStore(
-                        new LevelDbSequence(folder, levelDb, opener), databaseBytes, PackedStore.PACK_BYTES_MAX);
+            default -> new RotatingStore(sequenceIn(folder, opener), databaseBytes, PackedStore.PACK_BYTES_MAX);
         };
+    }
+
+    private LevelDbSequence sequenceIn(Path folder, Function<Path, LevelDbStore> opener) {
+        return isOfHost()
+                ? LevelDbSequence.inSubfolders(folder, levelDb, opener)
+                : new LevelDbSequence(folder, levelDb, opener);
     }
 
     private OrderedStore inFormat(SegmentStore store) {
@@ -196,8 +199,8 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
     /** For a log that opens without damage: describes the damage that opening skips. */
     public Optional<String> skippedDamage() {
         try {
-            if (kind == LogStoreKind.LEVELDB) {
-                new LevelDbSequence(path(), levelDb, LevelDbStore::open).verifyClosed();
+            if (kind == LogStoreKind.LEVELDB && !isOutdated()) {
+                sequenceIn(path(), LevelDbStore::open).verifyClosed();
             }
             return Optional.empty();
         } catch (DamagedStoreException e) {

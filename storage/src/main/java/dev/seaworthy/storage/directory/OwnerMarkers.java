@@ -3,6 +3,7 @@ package dev.seaworthy.storage.directory;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.files.StateFolders;
@@ -32,7 +33,8 @@ public final class OwnerMarkers {
                 .forEach((folder, owner) -> owner.othersIn(folder)
                         .forEach(other -> foreign.add(data.relativize(folder) + " has data of " + other)));
         if (!foreign.isEmpty()) {
-            throw new StoreException("the data directory " + data + " of cluster " + clusterOf(data)
+            throw new StoreException("the data directory " + data + " of cluster "
+                    + ownerOf(data).clusterId()
                     + " is mixed with other data: " + String.join("; ", foreign)
                     + ". Nothing was changed. If a wrong volume or folder is in place, put the right one back."
                     + " If restored data was copied over old data, move the directory away"
@@ -47,7 +49,7 @@ public final class OwnerMarkers {
 
     /** The folder of a custom log is left out: its store may reject unknown files. */
     private static Map<Path, FolderOwner> ownersOfFolders(Path data) {
-        long clusterId = clusterOf(data);
+        long clusterId = ownerOf(data).clusterId();
         FolderOwner cluster = FolderOwner.ofCluster(clusterId);
         Map<Path, FolderOwner> owners = new TreeMap<>();
         Stream.of(LogStoreKind.values()).forEach(kind -> owners.put(Layout.logIn(data, kind), cluster));
@@ -66,8 +68,8 @@ public final class OwnerMarkers {
         return owners;
     }
 
-    private static long clusterOf(Path data) {
-        return (HostDirectory.isOfHost(data) ? HostDirectory.identityOf(data) : DataDirectory.identityOf(data))
-                .clusterId();
+    /** The member or the host that a data directory belongs to. */
+    public static StoreIdentity ownerOf(Path data) {
+        return HostDirectory.isOfHost(data) ? HostDirectory.identityOf(data) : DataDirectory.identityOf(data);
     }
 }

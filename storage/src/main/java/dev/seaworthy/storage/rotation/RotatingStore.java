@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,8 +56,7 @@ public final class RotatingStore implements OrderedStore {
     private final int packBytesMax;
     private final NavigableSet<Long> existing;
 
-    /** Null unless the store is {@link #shared}. */
-    private final Runnable onLoss;
+    private final boolean isShared;
 
     /** The older databases that still have their write buffers, because a rotation was refused halfway. */
     private final NavigableSet<Long> unsealed = new TreeSet<>();
@@ -100,7 +100,7 @@ public final class RotatingStore implements OrderedStore {
      * @throws AmnesiaException if one of them is missing
      */
     public RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax) {
-        this(sequence, databaseBytes, packBytesMax, null);
+        this(sequence, databaseBytes, packBytesMax, Optional.empty());
     }
 
     /**
@@ -114,37 +114,37 @@ public final class RotatingStore implements OrderedStore {
      * @param onLoss durably records that batches are lost
      */
     public static RotatingStore shared(DatabaseSequence sequence, long databaseBytes, Runnable onLoss) {
-        return new RotatingStore(sequence, databaseBytes, 0, onLoss);
+        return new RotatingStore(sequence, databaseBytes, 0, Optional.of(onLoss));
     }
 
-    private RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax, Runnable onLoss) {
-        this.onLoss = onLoss;
+    private RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax, Optional<Runnable> onLoss) {
+        isShared = onLoss.isPresent();
         this.sequence = sequence;
-        size = new DatabaseSize(databaseBytes, /* isShared= */ onLoss != null);
+        size = new DatabaseSize(databaseBytes, isShared);
         this.packBytesMax = packBytesMax;
         existing = new TreeSet<>(sequence.numbers());
         newest = existing.isEmpty() ? 0 : existing.last();
         existing.add(newest);
         try {
-            load();
+            load(onLoss);
         } catch (RuntimeException | Error e) {
             close();
             throw e;
         }
     }
 
-    private void load() {
+    private void load(Optional<Runnable> onLoss) {
         OrderedStore database = add(newest, sequence.open(newest));
         byte[] record = database.get(EntryRanges.KEY);
-        if (record == null && onLoss != null && existing.contains(newest - 1)) {
-            loadPrevious();
+        if (record == null && isShared && existing.contains(newest - 1)) {
+            loadPrevious(onLoss.orElseThrow());
         } else {
             load(database, record);
         }
     }
 
     /** All that the previous database names still exists, because the lost batch has named the same. */
-    private void loadPrevious() {
+    private void loadPrevious(Runnable onLoss) {
         long lost = newest--;
         OrderedStore database = add(newest, sequence.open(newest));
         load(database, database.get(EntryRanges.KEY));
@@ -168,10 +168,10 @@ public final class RotatingStore implements OrderedStore {
         try {
             database.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, this::onLoaded);
         } catch (DamagedStoreException e) {
-            if (onLoss == null) {
-                loadWithoutCompacted(database);
-            } else {
+            if (isShared) {
                 loadWithoutRecords(e);
+            } else {
+                loadWithoutCompacted(database);
             }
         }
         stored.ranges().forEach(range -> ranges = ranges.with(range));
@@ -221,7 +221,7 @@ public final class RotatingStore implements OrderedStore {
         if (all.get(number) instanceof PackedStore replaced) {
             all.put(number, replaced.movedTo(database));
         } else {
-            all.put(number, onLoss == null ? new PackedStore(database, packBytesMax) : database);
+            all.put(number, isShared ? database : new PackedStore(database, packBytesMax));
         }
         open = all;
         return all.get(number);
@@ -402,7 +402,7 @@ public final class RotatingStore implements OrderedStore {
         change(() -> {
             if (!ranges.databases().containsAll(existing.headSet(newest))) {
                 rotate();
-            } else if (onLoss == null || neededOlder == 0) {
+            } else if (!isShared || neededOlder == 0) {
                 // A shared store deletes its oldest entries first. Compacting any earlier would only make tables.
                 open.get(newest).reclaimSpace();
             }
