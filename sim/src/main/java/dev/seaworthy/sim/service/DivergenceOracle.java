@@ -19,6 +19,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Fault;
@@ -100,8 +101,14 @@ public final class DivergenceOracle {
                         .allMatch(it -> it != null && it.differsForGood());
     }
 
+    /** Whether a leader has told a replica to halt. */
+    public boolean hasHaltedReplica() {
+        return reported.stream().anyMatch(it -> it.verdict() == Divergence.Verdict.HALTED);
+    }
+
     /**
      * Whether a learner gets no entries, because its replay is known to differ and a snapshot has yet to correct that.
+     * It need not serve meanwhile, but {@link Obligation#REPLICATION} and {@link Obligation#SERVICE} bound the wait.
      */
     boolean awaitsCorrection(int node) {
         Source source = current.get(node);

@@ -25,6 +25,7 @@ import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.sim.durable.FileImage;
 import dev.seaworthy.sim.durable.Workspace;
+import dev.seaworthy.sim.group.GroupGhost;
 import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.HostProcess;
 import dev.seaworthy.sim.group.SimHost;
@@ -65,7 +66,7 @@ final class RecoveryOperator implements Operator, AutoCloseable {
     /** The groups of which the last recovery has found no data. */
     final List<Long> lost = new ArrayList<>();
 
-    private boolean hasReadOfDivergence;
+    private boolean acceptsDamage;
 
     /** What a disaster checks or disturbs when a call arrives. */
     interface Disaster {
@@ -131,7 +132,18 @@ final class RecoveryOperator implements Operator, AutoCloseable {
 
     void recover(Optional<Long> group, List<Long> nodeIds, List<Long> lostIds) {
         lost.clear();
-        run("recovers the groups", endpoints -> new GroupRecover(this, folder, nodeIds, lostIds).run(group, endpoints));
+        GroupRecover command = new GroupRecover(this, folder, nodeIds, lostIds);
+        if (run("recovers the groups", endpoints -> command.run(group, endpoints)) != Remedy.Accept.DAMAGE) {
+            return;
+        }
+        // Only a survivor that has halted for an injected divergence needs that. The oracles still judge what is lost.
+        for (GroupGhost ghost : cluster.liveGroups().toList()) {
+            if (ghost.service.model.divergences().hasHaltedReplica() && ghost.id == group.orElse(ghost.id)) {
+                acceptsDamage = true;
+                run("accepts damage in group " + ghost.id, endpoints -> command.run(Optional.of(ghost.id), endpoints));
+                acceptsDamage = false;
+            }
+        }
     }
 
     /** @param writesMax after how many writes the power fails; -1 for never */
@@ -181,15 +193,13 @@ final class RecoveryOperator implements Operator, AutoCloseable {
         return true;
     }
 
-    /** A survivor that has halted for an injected divergence needs it. The oracles still judge what is lost. */
     @Override
     public boolean accepts(Remedy.Accept loss) {
-        return loss == Remedy.Accept.DAMAGE && hasReadOfDivergence;
+        return loss == Remedy.Accept.DAMAGE && acceptsDamage;
     }
 
     @Override
     public void onWarning(String warning) {
-        hasReadOfDivergence |= warning.contains(Remedy.Accept.DAMAGE.option) && warning.contains("from the majority");
         trace("reads: " + warning);
     }
 
