@@ -90,6 +90,7 @@
         <lincheck.version>3.7</lincheck.version>
         <jqwik.version>1.9.3</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
+        <postgresql.version>42.7.8</postgresql.version>
         <japicmp.version>0.27.0</japicmp.version>
         <json-schema-validator.version>1.5.9</json-schema-validator.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -305,6 +306,18 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit</artifactId>
                 <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
+                <!-- Only annotations. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.checkerframework</groupId>
+                        <artifactId>checker-qual</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>com.github.siom79.japicmp</groupId>

@@ -111,6 +111,12 @@
             <artifactId>junit-platform-launcher</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Records histories of a real database for the checker. -->
+        <dependency>
+            <groupId>org.postgresql</groupId>
+            <artifactId>postgresql</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- Compares today's API with that of the releases. -->
         <dependency>
             <groupId>com.github.siom79.japicmp</groupId>

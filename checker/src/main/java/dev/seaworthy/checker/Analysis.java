@@ -1,6 +1,7 @@
 package dev.seaworthy.checker;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What a model has found out about one partition without a search. Not part of the supported API. */
@@ -12,6 +13,23 @@ public sealed interface Analysis {
          * @param failed computes the others of that partition that could have changed it
          */
         Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed);
+    }
+
+    /** A model of transactions, which has isolation levels. */
+    interface Transactional {
+        /** That of all registers; empty for lists. */
+        Optional<Object> initialValue();
+    }
+
+    /** A model whose changes commute, so that any operation of unknown outcome can make up for a wrong choice. */
+    interface Commutative {}
+
+    /**
+     * The necessary conditions that all partitions of a history meet, in words. Empty if a partition violates them, or
+     * if the model has none for it. They are checked in nearly linear time.
+     */
+    static Optional<String> passedConditions(History history, Model<?> model) {
+        return AnalysisDecider.passedConditions(history, model);
     }
 
     /** The model of a {@link Reduced} problem that knows which operations never harm by coming early. */

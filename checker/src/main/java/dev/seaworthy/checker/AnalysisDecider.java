@@ -2,6 +2,7 @@ package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.search.SearchLimits;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides by the model's own {@link Analysis} where that applies, and otherwise by search. */
 record AnalysisDecider(PartitionDecider search) implements PartitionDecider {
@@ -61,5 +62,21 @@ record AnalysisDecider(PartitionDecider search) implements PartitionDecider {
                 "No order explains all results; the search ended at " + ResultMessages.timed(model, stuck) + '.';
         Conflict conflict = new Conflict(partition.key(), List.of(completed), sentence);
         return PartitionResult.notLinearizable(result.algorithm(), conflict, result.visited());
+    }
+
+    static Optional<String> passedConditions(History history, Model<?> model) {
+        if (!(model instanceof Analysis.Source source)) {
+            return Optional.empty();
+        }
+        Optional<String> passed = Optional.empty();
+        for (HistoryPart partition : HistoryPart.allOf(history, model)) {
+            Analysis analysis = source.analyze(partition.operations(), List::of);
+            if (analysis instanceof Analysis.Reduced reduced) {
+                passed = Optional.of(reduced.passed());
+            } else if (!(analysis instanceof Analysis.Ordered)) {
+                return Optional.empty();
+            }
+        }
+        return passed;
     }
 }

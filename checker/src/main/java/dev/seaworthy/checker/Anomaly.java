@@ -1,7 +1,9 @@
 package dev.seaworthy.checker;
 
+import dev.seaworthy.checker.anomaly.AnomalyKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A contradiction that was found without a search, under its usual name. Immutable.
@@ -20,6 +22,11 @@ public record Anomaly(String name, String sentence, List<Operation> operations, 
                 .sorted((a, b) -> Boolean.compare(b.isOk(), a.isOk()))
                 .toList();
         cycle = List.copyOf(cycle);
+    }
+
+    /** What its name means, in a sentence or two; empty if the checker does not use that name. */
+    public Optional<String> meaning() {
+        return AnomalyKind.meaningOf(name);
     }
 
     /** An anomaly that is no cycle. */

@@ -42,7 +42,7 @@ public final class Checker {
                 List.of(
                         new ZoneDecider(),
                         new QueueDecider(),
-                        new AnalysisDecider(new JustInTimeDecider(SEARCH.name(), true))),
+                        new AnalysisDecider(new BestFirstDecider(new JustInTimeDecider(SEARCH.name(), true)))),
                 workers,
                 isOver);
     }

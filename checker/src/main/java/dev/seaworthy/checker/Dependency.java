@@ -8,7 +8,7 @@ import java.util.Locale;
  * @param reason in words, naming operations by their index, without a full stop
  */
 public record Dependency(Operation before, Operation after, Kind kind, String reason) {
-    /** The kinds of dependencies in Adya's serialization graph, and real time. */
+    /** The kinds of dependencies in Adya's serialization graph, real time, and the order of a session. */
     public enum Kind {
         /** The second wrote a later version. */
         WW,
@@ -17,7 +17,9 @@ public record Dependency(Operation before, Operation after, Kind kind, String re
         /** The first did not see what the second wrote: an anti-dependency. */
         RW,
         /** The first completed before the second was invoked. */
-        REALTIME;
+        REALTIME,
+        /** One process ran the first, which succeeded, and then the second. */
+        PROCESS;
 
         /** Its name in explanations. */
         public String word() {

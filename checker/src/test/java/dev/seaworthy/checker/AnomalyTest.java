@@ -11,6 +11,7 @@ import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.checker.model.QueueDrains;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,7 @@ class AnomalyTest {
             list-append | garbage read | [[:r 1 [7]]]
             list-append | future read | [[:r 1 [1]] [:append 1 1]]
             list-append | internal inconsistency | [[:append 1 1] [:r 1 nil]]
+            list-append | non-repeatable read | [[:append 1 1]] & [[:r 1 nil] [:r 1 [1]]]
             rw-register | G-single-realtime | [[:w 1 1]]; [[:w 1 2]]; [[:r 1 1]]
             rw-register | G-single-realtime | [[:w 1 1]]; [[:w 1 2] [:w 2 2]] & [[:r 2 2] [:r 1 1]]
             rw-register | G2-item | [[:r 1 nil] [:w 2 1]] & [[:r 2 nil] [:w 1 1]]
@@ -80,20 +82,40 @@ class AnomalyTest {
             set | incompatible reads | add 1 & add 2 & read > #{1} & read > #{2}
             set | element read before its add | add 1 > info; add 2 > info; read > #{1 3} & read > #{1}; add 3
             set | G1a (aborted read) | add 1 > fail; read > #{1}
+            unordered-queue | lost element | enqueue 1; enqueue 2; dequeue > info; drain > []
+            unordered-queue | duplicate delivery | enqueue 1; dequeue > 1; dequeue > 1
+            unordered-queue | stale read | enqueue 1; dequeue > nil; dequeue > 1
+            unordered-queue | G1a (aborted read) | enqueue 1 > fail; dequeue > 1
+            unique-ids | duplicate id | generate > 1; generate > 1
             counter | read out of bounds | add 2; add 1 > info; read > 1
+            counter | read out of bounds | add 2 > info; add -1 > info; read > 2; read > 0
             counter | stale read | add 2 > info; read > 2; read > 0
             bank | wrong total | read > {0 5, 1 5}; read > {0 5, 1 4}
             bank | read out of bounds | read > {0 5, 1 5}; transfer {:from 0 :to 1 :amount 2}; read > {0 5, 1 5}
             """)
     void anomalyHasItsUsualName(String model, String name, String text) {
+        Anomaly anomaly =
+                check(model, history(text)).conflict().orElseThrow().anomaly().orElseThrow();
+
+        assertEquals(name, anomaly.name());
+        assertTrue(anomaly.meaning().isPresent());
+    }
+
+    /** Both readers have seen both writers, and each has another value of key 1. */
+    @Test
+    void versionsWithoutAValidOrderAreAnAnomalyAlthoughNoDependenciesFormACycle() {
+        History history =
+                history("[[:w 1 1] [:w 3 1]] & [[:w 1 2] [:w 4 1]] & [[:r 1 1] [:r 4 1]] & [[:r 1 2] [:r 3 1]]");
+        Model<?> model = Models.multiRegister(null);
+
+        IsolationResult found =
+                new IsolationChecker().check(history, model, IsolationLevel.SERIALIZABLE, Budget.GENEROUS);
+
         assertEquals(
-                name,
-                check(model, history(text))
-                        .conflict()
-                        .orElseThrow()
-                        .anomaly()
-                        .orElseThrow()
-                        .name());
+                "In whichever order the writes of #0, #1, #2, #3 took effect, the dependencies form a cycle that"
+                        + " serializable forbids.",
+                found.anomalies().get(0).example().sentence());
+        assertEquals(Optional.of(IsolationLevel.SNAPSHOT_ISOLATION), found.strongestPossible());
     }
 
     @ParameterizedTest

@@ -45,6 +45,14 @@ class WorkloadDifferentialTest {
         assertEquals(Verdict.LINEARIZABLE, result.verdict(), result::toString);
     }
 
+    @Tag("slow")
+    @Property(tries = 6, seed = "8", shrinking = ShrinkingMode.OFF)
+    void longBanksWithTimeoutsAreDecided(@ForAll long seed) {
+        History history = WorkloadHistory.of("bank", seed, 5_000, 10, 3, 0);
+        CheckResult result = new Checker().check(history, Models.bank(), new Budget(2_000_000, 2_000_000));
+        assertEquals(Verdict.LINEARIZABLE, result.verdict(), result::toString);
+    }
+
     private static boolean compare(String workload, long seed) {
         History recorded = WorkloadHistory.of(workload, seed, 7, 3, 15, 20 + (int) (seed >>> 8 & 1));
         History history = (seed >>> 9 & 3) == 0 ? recorded.withoutRealTime() : recorded;

@@ -16,7 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Debian's packages")
 class PatroniTest {
-    private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
-    /** PostgreSQL refuses to run as root. */
-    private static final String ACCOUNT = "postgres";
-
     @TempDir
     Path home;
 
@@ -78,8 +73,8 @@ class PatroniTest {
     @Test
     void postgresqlFailsOverAndIsUnaffectedByASeaworthyFailover() throws Exception {
         assumeTrue(isInstalled("patroni"), "patroni is not on the PATH: Debian's package has its name");
-        Optional<Path> binaries = binaries();
-        assumeTrue(binaries.isPresent(), "there is no PostgreSQL below " + DEBIAN);
+        Optional<Path> binaries = Postgres.binaries();
+        assumeTrue(binaries.isPresent(), "there is no PostgreSQL below " + Postgres.DEBIAN);
         try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 3)) {
             cluster.startAll();
             long leader = cluster.awaitLeader(Duration.ofSeconds(60));
@@ -137,14 +132,7 @@ class PatroniTest {
         config = replaced(config, "retry_timeout: 10", "retry_timeout: 6");
         config += "  parameters:\n    unix_socket_directories: " + folder + "\n";
         Path file = Files.writeString(folder.resolve("patroni.yml"), config);
-        List<String> command = new ArrayList<>();
-        if (System.getProperty("user.name").equals("root")) {
-            Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.setOwner(
-                    folder,
-                    folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(ACCOUNT));
-            command.addAll(List.of("setpriv", "--reuid", ACCOUNT, "--regid", ACCOUNT, "--clear-groups"));
-        }
+        List<String> command = Postgres.asOwnerOf(folder);
         command.addAll(List.of("patroni", file.toString()));
         ProcessBuilder patroni = new ProcessBuilder(command)
                 .directory(folder.toFile())
@@ -212,17 +200,6 @@ class PatroniTest {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         if (Thread.interrupted()) {
             throw new InterruptedException("it did not come about in time");
-        }
-    }
-
-    private static Optional<Path> binaries() throws IOException {
-        if (!Files.isDirectory(DEBIAN)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> versions = Files.list(DEBIAN)) {
-            return versions.map(version -> version.resolve("bin"))
-                    .filter(bin -> Files.isExecutable(bin.resolve("initdb")) && Files.isExecutable(bin.resolve("psql")))
-                    .findFirst();
         }
     }
 

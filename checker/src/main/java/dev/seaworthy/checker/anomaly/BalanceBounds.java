@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -54,17 +55,15 @@ public final class BalanceBounds {
      * @throws ArithmeticException if a sum exceeds 64 bits
      */
     public Anomaly check(Long initial) {
-        TreeMap<Long, Sums> invoked = sums(Operation::invocation);
-        TreeMap<Long, Sums> completed = sums(Operation::completion);
+        TreeMap<Long, Sums> invoked = sums(Operation::invocation, it -> true);
+        TreeMap<Long, Sums> completed = sums(Operation::completion, it -> true);
         // The bounds on the initial value, with the reads that have set them.
         Entry atLeast = new Entry(null, initial == null ? Long.MIN_VALUE : initial);
         Entry atMost = new Entry(null, initial == null ? Long.MAX_VALUE : initial);
         reads.sort(Comparator.comparingLong(it -> it.operation().completion()));
         for (Entry read : reads) {
             Sums possible = invoked.floorEntry(read.operation().completion()).getValue();
-            Sums certain = completed
-                    .floorEntry(Math.max(read.operation().invocation(), Long.MIN_VALUE + 1) - 1)
-                    .getValue();
+            Sums certain = sumsBefore(read, completed);
             long low = Math.subtractExact(read.amount(), Math.addExact(certain.least(), possible.most()));
             long high = Math.subtractExact(read.amount(), Math.addExact(certain.most(), possible.least()));
             if (low > atMost.amount()) {
@@ -75,7 +74,52 @@ public final class BalanceBounds {
             atLeast = low > atLeast.amount() ? new Entry(read.operation(), low) : atLeast;
             atMost = high < atMost.amount() ? new Entry(read.operation(), high) : atMost;
         }
-        return neverDecreases() ? checkMonotonic() : null;
+        Anomaly stale = neverDecreases() ? checkMonotonic() : null;
+        boolean isInitialKnown = atLeast.amount() == atMost.amount();
+        return stale != null || !isInitialKnown ? stale : checkUnknown(atLeast.amount());
+    }
+
+    /**
+     * A change of unknown outcome takes effect at most once, so earlier reads may have used it up. This follows the
+     * least increase and the least decrease by such changes that explain the reads so far, as if they were divisible.
+     */
+    private Anomaly checkUnknown(long initial) {
+        TreeMap<Long, Sums> invoked = sums(Operation::invocation, Operation::isOk);
+        TreeMap<Long, Sums> completed = sums(Operation::completion, Operation::isOk);
+        TreeMap<Long, Sums> unknown = sums(Operation::invocation, Operation::isInfo);
+        // By the completion of a read, what must have taken effect until then.
+        TreeMap<Long, Sums> used = new TreeMap<>();
+        used.put(Long.MIN_VALUE, new Sums(0, 0));
+        for (Entry read : reads) {
+            Sums before = sumsBefore(read, used);
+            Sums certain = sumsBefore(read, completed);
+            Sums possible = invoked.floorEntry(read.operation().completion()).getValue();
+            long change = Math.subtractExact(read.amount(), initial);
+            long low = Math.subtractExact(change, Math.addExact(certain.least(), possible.most()));
+            long high = Math.subtractExact(change, Math.addExact(certain.most(), possible.least()));
+            long most = Math.max(before.most(), Math.subtractExact(low, before.least()));
+            long least = Math.min(before.least(), Math.subtractExact(high, most));
+            Sums available = unknown.floorEntry(read.operation().completion()).getValue();
+            if (most > available.most() || least < available.least()) {
+                String sentence = id(read.operation()) + " read " + read.amount() + " for " + subject
+                        + ". With the earlier reads, that needs "
+                        + (most > available.most()
+                                ? "increases of " + most + " by changes of unknown outcome, but those add up to "
+                                        + available.most()
+                                : "decreases of " + -least + " by changes of unknown outcome, but those add up to "
+                                        + -available.least())
+                        + '.';
+                return AnomalyKind.OUT_OF_BOUNDS.of(sentence, read.operation());
+            }
+            Sums all = used.lastEntry().getValue();
+            used.put(read.operation().completion(), new Sums(Math.min(all.least(), least), Math.max(all.most(), most)));
+        }
+        return null;
+    }
+
+    private static Sums sumsBefore(Entry read, TreeMap<Long, Sums> sums) {
+        return sums.floorEntry(Math.max(read.operation().invocation(), Long.MIN_VALUE + 1) - 1)
+                .getValue();
     }
 
     /** Whether no change is negative. */
@@ -92,7 +136,7 @@ public final class BalanceBounds {
                 Operation first = earlier.getValue().operation();
                 String sentence = id(read.operation()) + " read " + read.amount() + " for " + subject + " after "
                         + id(first) + " had read " + earlier.getValue().amount() + ", and nothing decreases it.";
-                return Anomaly.of("stale read", sentence, read.operation(), first);
+                return AnomalyKind.STALE_READ.of(sentence, read.operation(), first);
             }
             if (greatest.isEmpty()
                     || read.amount() > greatest.lastEntry().getValue().amount()) {
@@ -103,8 +147,9 @@ public final class BalanceBounds {
     }
 
     /** By time, the sums of the negative and of the positive changes that were invoked, or that had completed. */
-    private TreeMap<Long, Sums> sums(ToLongFunction<Operation> time) {
+    private TreeMap<Long, Sums> sums(ToLongFunction<Operation> time, Predicate<Operation> counts) {
         List<Entry> sorted = new ArrayList<>(changes);
+        sorted.removeIf(it -> !counts.test(it.operation()));
         sorted.sort(Comparator.comparingLong(it -> time.applyAsLong(it.operation())));
         TreeMap<Long, Sums> sums = new TreeMap<>();
         Sums last = new Sums(0, 0);
@@ -136,6 +181,6 @@ public final class BalanceBounds {
                 break;
             }
         }
-        return new Anomaly("read out of bounds", sentence, operations, List.of());
+        return AnomalyKind.OUT_OF_BOUNDS.of(sentence, operations.toArray(Operation[]::new));
     }
 }

@@ -4,7 +4,7 @@ import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import java.util.List;
 
-/** The kinds of the parts of a transaction, each of which is a list {@code [function key value]}. */
+/** The kinds of the parts of a transaction: lists {@code [function key value]}, where a read may omit a nil. */
 public enum MicroOperation {
     READ,
     WRITE,
@@ -14,13 +14,13 @@ public enum MicroOperation {
 
     /** The kind of a part; null if it is none. In JSON, the functions are strings. */
     public static MicroOperation of(Object part) {
-        if (!(part instanceof List<?> list) || list.size() != SIZE) {
+        if (!(part instanceof List<?> list) || list.size() < SIZE - 1 || list.size() > SIZE) {
             return null;
         }
         return switch (list.get(0) instanceof Keyword word ? word.name() : list.get(0) instanceof String it ? it : "") {
             case "r", "read" -> READ;
-            case "w", "write" -> WRITE;
-            case "append" -> APPEND;
+            case "w", "write" -> list.size() == SIZE ? WRITE : null;
+            case "append" -> list.size() == SIZE ? APPEND : null;
             default -> null;
         };
     }
@@ -37,7 +37,7 @@ public enum MicroOperation {
 
     /** Never null. */
     public static Object value(Object part) {
-        return Keyword.absentIfNull(((List<?>) part).get(2));
+        return ((List<?>) part).size() < SIZE ? Keyword.ABSENT : Keyword.absentIfNull(((List<?>) part).get(2));
     }
 
     /** The list that a read saw. One that does not exist is read as nil. */

@@ -61,6 +61,11 @@ public final class SetOrder {
         this.failed = failed;
     }
 
+    /** Maelstrom's workload of broadcasts is a set by another name. */
+    public static boolean isAdd(Operation operation) {
+        return operation.function().equals("add") || operation.function().equals("broadcast");
+    }
+
     /** See {@link Analysis.Source}. */
     public static Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed) {
         SetOrder set = new SetOrder(operations.size(), failed);
@@ -70,7 +75,7 @@ public final class SetOrder {
             if (staged.isRead()) {
                 staged.stage = 2L * staged.values().size();
                 set.reads.add(staged);
-            } else if (!operation.function().equals("add") || Boolean.FALSE.equals(operation.output())) {
+            } else if (!isAdd(operation) || Boolean.FALSE.equals(operation.output())) {
                 return new Analysis.Skipped("the set has operations other than reads and adds of new values");
             } else if (set.adds.put(Keyword.absentIfNull(operation.input()), staged) != null) {
                 return new Analysis.Skipped(value(operation.input()) + " is added more than once");
@@ -96,7 +101,7 @@ public final class SetOrder {
                 return neverAdded(read.operation, value);
             } else if (read.equals(add.lastRead)) {
                 String sentence = id(read.operation) + " read " + value(value) + " twice.";
-                return Anomaly.of("duplicate element", sentence, read.operation);
+                return AnomalyKind.DUPLICATE_ELEMENT.of(sentence, read.operation);
             }
             add.lastRead = read;
             if (add.firstRead == null) {
@@ -115,7 +120,7 @@ public final class SetOrder {
                 .findFirst()
                 .orElseThrow();
         return Anomaly.ofCycle(
-                "incompatible reads",
+                AnomalyKind.INCOMPATIBLE_READS.word,
                 List.of(saw(missing, smaller), missed(smaller, newest), saw(newest, read), missed(read, missing)));
     }
 
@@ -126,12 +131,12 @@ public final class SetOrder {
     private Anomaly neverAdded(Operation read, Object value) {
         String saw = id(read) + " read " + value(value);
         for (Operation add : failed.get()) {
-            if (add.function().equals("add") && Objects.equals(add.input(), value) && !read.precedes(add)) {
+            if (isAdd(add) && Objects.equals(add.input(), value) && !read.precedes(add)) {
                 String sentence = saw + ", although its add, " + id(add) + ", failed." + Words.failedAdvice(add);
-                return Anomaly.of("G1a (aborted read)", sentence, read, add);
+                return AnomalyKind.G1A.of(sentence, read, add);
             }
         }
-        return Anomaly.of("unexpected element", saw + ", which is impossible: it was never added before that.", read);
+        return AnomalyKind.UNEXPECTED_ELEMENT.of(saw + ", which is impossible: it was never added before that.", read);
     }
 
     private Analysis order() {
@@ -170,13 +175,13 @@ public final class SetOrder {
             }
         }
         cycle.add(Dependency.inRealTime(later.operation, earlier.operation));
-        String name;
+        AnomalyKind kind;
         if (earlier.isRead()) {
-            name = later.isRead() || later.firstRead != null ? "stale read" : "lost element";
+            kind = later.isRead() || later.firstRead != null ? AnomalyKind.STALE_READ : AnomalyKind.LOST_ELEMENT;
         } else {
-            name = later.isRead() ? "element read before its add" : "adds seen out of order";
+            kind = later.isRead() ? AnomalyKind.EARLY_READ : AnomalyKind.REORDERED_ADDS;
         }
-        return Anomaly.ofCycle(name, cycle);
+        return Anomaly.ofCycle(kind.word, cycle);
     }
 
     private static Dependency saw(Staged add, Staged read) {

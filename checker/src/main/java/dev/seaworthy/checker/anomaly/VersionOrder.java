@@ -3,12 +3,13 @@ package dev.seaworthy.checker.anomaly;
 import static dev.seaworthy.checker.anomaly.Words.value;
 
 import dev.seaworthy.checker.Analysis;
-import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.Dependency.Kind;
+import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Outcome;
 import dev.seaworthy.checker.anomaly.Transactions.KeyHistory;
+import dev.seaworthy.checker.anomaly.Transactions.Read;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,10 +25,12 @@ import java.util.function.Supplier;
  * <p>A read does not reveal what was overwritten, so the order of a register's versions is only partly known. The
  * initial one is first. A transaction that reads one version and writes another makes them neighbors in a chain. A
  * chain precedes another if one of its transactions completed before one of the other's was invoked. If these
- * dependencies have no cycle, the search decides.
+ * dependencies have no cycle, a search decides.
  */
-public final class VersionOrder {
+public final class VersionOrder implements Inference {
     private static final String PASSED = "every value read was committed, and the known dependencies have no cycle";
+
+    private static final IsolationLevel BY_REAL_TIME = IsolationLevel.STRICT_SERIALIZABLE;
 
     /** How many transactions read a version. */
     public interface ReaderCounts {
@@ -43,6 +46,9 @@ public final class VersionOrder {
         final List<Access> members = new ArrayList<>();
         Access completedFirst;
         Access invokedLast;
+
+        /** The value of its last version. */
+        Object last;
 
         Chain(Access head) {
             this.head = head;
@@ -60,21 +66,24 @@ public final class VersionOrder {
 
         /** By when it had begun. */
         long begun() {
-            return head == null ? Long.MIN_VALUE : completedFirst.transaction.completion();
+            return completedFirst.transaction.completion();
         }
     }
 
     private final Transactions transactions;
     private final Object initial;
 
-    /** By key and value. */
-    private final Map<Object, Map<Object, List<Access>>> readers = new LinkedHashMap<>();
+    /** By the number of the key, and by value. */
+    private final List<Map<Object, List<Access>>> readers = new ArrayList<>();
 
     private final Map<Access, Chain> chains = new LinkedHashMap<>();
 
-    private VersionOrder(Transactions transactions, Object initial) {
+    /** Whether the times of all members order the chains, or only those of their heads, which are easier to follow. */
+    private boolean ordersByReaders = true;
+
+    VersionOrder(Transactions transactions) {
         this.transactions = transactions;
-        this.initial = initial;
+        initial = transactions.initial;
     }
 
     /**
@@ -88,74 +97,86 @@ public final class VersionOrder {
             Supplier<List<Operation>> failed,
             Object initial,
             Function<ReaderCounts, Model<?>> reduce) {
-        VersionOrder order = new VersionOrder(new Transactions(operations, failed), initial);
-        Analysis early = order.transactions.read(initial);
-        if (early != null) {
-            return early;
-        }
-        Anomaly anomaly = order.checkReads();
-        // The first round has only the dependencies that are easy to follow.
-        for (int round = 0; round < 2 && anomaly == null; round++) {
-            DependencyGraph graph = new DependencyGraph(operations);
-            for (KeyHistory key : order.transactions.keys) {
-                order.addDependencies(key, graph, round > 0);
+        Transactions transactions = new Transactions(operations, failed, initial);
+        VersionOrder order = new VersionOrder(transactions);
+        IsolationAnalysis analysis = new IsolationAnalysis(transactions, order);
+        for (boolean byReaders : new boolean[] {false, true}) {
+            order.ordersByReaders = byReaders;
+            Analysis result = analysis.sortOrRefute();
+            if (!(result instanceof Analysis.Ordered)) {
+                return result;
             }
-            anomaly =
-                    graph.sort() == null ? order.transactions.cycleIn(graph, order::reason, order::isByRealTime) : null;
         }
-        return anomaly != null
-                ? new Analysis.Refuted(anomaly)
-                : new Analysis.Reduced(
-                        PASSED,
-                        reduce.apply((key, value) -> order.readersOf(key, value).size()),
-                        order.effective());
+        // The transactions of one partition have the same independent key, so the names differ.
+        Map<Object, KeyHistory> byName = new LinkedHashMap<>();
+        transactions.keys.forEach(key -> byName.put(key.name(), key));
+        ReaderCounts counts =
+                (name, value) -> order.readersOf(byName.get(name), value).size();
+        return new Analysis.Reduced(PASSED, reduce.apply(counts), order.effective());
     }
 
-    private List<Access> readersOf(Object key, Object value) {
-        return readers.get(key).getOrDefault(value, List.of());
+    private List<Access> readersOf(KeyHistory key, Object value) {
+        return readers.get(key.number()).getOrDefault(value, List.of());
     }
 
-    private Anomaly checkReads() {
-        for (KeyHistory key : transactions.keys) {
-            Map<Object, List<Access>> byValue = new LinkedHashMap<>();
-            readers.put(key.name(), byValue);
-            for (Access reader : key.accesses()) {
-                if (reader.read == null) {
-                    continue;
-                }
+    @Override
+    public void checkReads(KeyHistory key) {
+        Map<Object, List<Access>> byValue = new LinkedHashMap<>();
+        readers.add(byValue);
+        for (Access reader : key.accesses()) {
+            if (reader.read != null) {
                 byValue.computeIfAbsent(reader.read, value -> new ArrayList<>()).add(reader);
-                if (!reader.read.equals(initial)) {
-                    Anomaly anomaly = transactions.observe(key, reader, reader.read);
-                    anomaly = anomaly != null ? anomaly : Transactions.checkNewest(key, reader, reader.read);
-                    if (anomaly != null) {
-                        return anomaly;
-                    }
-                }
             }
         }
-        return null;
+        for (Read read : key.reads()) {
+            if (!read.seen().equals(initial) && transactions.observe(key, read.reader(), read.seen())) {
+                transactions.checkNewest(key, read.reader(), read.seen());
+            }
+        }
     }
 
-    private void addDependencies(KeyHistory key, DependencyGraph graph, boolean byReaders) {
+    @Override
+    public void addDependencies(KeyHistory key, DependencyGraph graph) {
+        for (Read read : key.reads()) {
+            if (!read.seen().equals(initial)) {
+                graph.add(key.writers().get(read.seen()).node, read.reader().node, Kind.WR, key.number());
+            }
+        }
+        for (List<Access> ofValue : readers.get(key.number()).values()) {
+            ofValue.stream()
+                    .filter(it -> !it.written.isEmpty())
+                    .limit(2)
+                    .forEach(next -> ofValue.forEach(it -> graph.add(it.node, next.node, Kind.RW, key.number())));
+        }
+        List<Chain> all = chainsOf(key);
+        // Read committed allows a blind write between two versions of the first chain, so these are no overwrites.
+        int junction = graph.addJunction();
+        all.get(0).members.forEach(it -> graph.add(it.node, junction, Kind.RW, key.number()));
+        List<Chain> later = all.subList(1, all.size());
+        later.forEach(it -> graph.add(junction, it.head.node, Kind.RW, key.number()));
+        later.sort(Comparator.comparingLong(Chain::begun));
+        orderChains(key, later, graph);
+    }
+
+    /** That of the initial value is first. */
+    private List<Chain> chainsOf(KeyHistory key) {
         List<Chain> all = new ArrayList<>(List.of(follow(key, null)));
         for (Access access : key.accesses()) {
             if (access.read == null && !access.written.isEmpty() && transactions.tookEffect(access.node)) {
                 all.add(follow(key, access));
             }
         }
-        readers.get(key.name()).forEach((value, ofValue) -> {
-            List<Access> updaters = ofValue.stream()
-                    .filter(it -> !it.written.isEmpty())
-                    .limit(2)
-                    .toList();
-            for (Access reader : ofValue) {
-                graph.add(
-                        value.equals(initial) ? -1 : key.writers().get(value).node, reader.node, Kind.WR, key.number());
-                updaters.forEach(next -> graph.add(reader.node, next.node, Kind.RW, key.number()));
-            }
-        });
-        all.sort(Comparator.comparingLong(Chain::begun));
-        orderChains(key, all, graph, byReaders);
+        return all;
+    }
+
+    @Override
+    public List<Run> unorderedRuns(KeyHistory key, IsolationLevel level) {
+        return chainsOf(key).stream()
+                .map(chain -> new Run(
+                        chain.head == null ? -1 : chain.head.node,
+                        chain.last.equals(initial) ? -1 : key.writers().get(chain.last).node,
+                        readersOf(key, chain.last).stream().map(it -> it.node).toList()))
+                .toList();
     }
 
     private Chain follow(KeyHistory key, Access head) {
@@ -164,7 +185,8 @@ public final class VersionOrder {
             chain.add(head);
         }
         for (Object value = head == null ? initial : head.lastWritten(); value != null; ) {
-            List<Access> ofValue = readersOf(key.name(), value);
+            List<Access> ofValue = readersOf(key, value);
+            chain.last = value;
             value = null;
             for (Access reader : ofValue) {
                 chain.add(reader);
@@ -175,42 +197,45 @@ public final class VersionOrder {
         return chain;
     }
 
-    /** @param all in the order in which they had begun */
-    private static void orderChains(KeyHistory key, List<Chain> all, DependencyGraph graph, boolean byReaders) {
+    /** @param all those of blind writes, in the order in which they had begun */
+    private void orderChains(KeyHistory key, List<Chain> all, DependencyGraph graph) {
         // By time, the junction that follows the members of all chains that had begun then.
         TreeMap<Long, Integer> begun = new TreeMap<>();
         int junction = -1;
         for (int i = 0; i < all.size(); i++) {
             Chain chain = all.get(i);
-            if (chain.head != null) {
-                long invoked = (byReaders ? chain.invokedLast : chain.head).transaction.invocation();
-                Map.Entry<Long, Integer> earlier = begun.lowerEntry(invoked);
-                graph.add((earlier == null ? begun.firstEntry() : earlier).getValue(), chain.head.node, null, -1);
-                // Few chains begin while another is current, unless that is a cycle already.
-                for (int j = i + 1; j < all.size() && all.get(j).begun() < invoked; j++) {
-                    precede(key, all.get(j), chain.head.node, graph);
-                    if (chain.begun() < all.get(j).invokedLast.transaction.invocation()) {
-                        break;
-                    }
+            long invoked = (ordersByReaders ? chain.invokedLast : chain.head).transaction.invocation();
+            Map.Entry<Long, Integer> earlier = begun.lowerEntry(invoked);
+            graph.add(earlier == null ? -1 : earlier.getValue(), chain.head.node, Kind.WW, key.number(), BY_REAL_TIME);
+            // Few chains begin while another is current, unless that is a cycle already.
+            for (int j = i + 1; j < all.size() && all.get(j).begun() < invoked; j++) {
+                precede(key, all.get(j), chain.head.node, graph);
+                if (chain.begun() < all.get(j).invokedLast.transaction.invocation()) {
+                    break;
                 }
             }
-            junction = graph.addJunctionAfter(junction);
+            int next = graph.addJunction();
+            graph.add(junction, next, Kind.WW, key.number(), BY_REAL_TIME);
+            junction = next;
             precede(key, chain, junction, graph);
             begun.put(chain.begun(), junction);
         }
     }
 
     private static void precede(KeyHistory key, Chain chain, int node, DependencyGraph graph) {
-        chain.members.forEach(it -> graph.add(it.node, node, it.written.isEmpty() ? Kind.RW : Kind.WW, key.number()));
+        for (Access member : chain.members) {
+            graph.add(member.node, node, member.written.isEmpty() ? Kind.RW : Kind.WW, key.number(), BY_REAL_TIME);
+        }
     }
 
     private boolean isByRealTime(Access before, Access after) {
         return after.read == null && chains.get(before).head != null;
     }
 
-    private String reason(KeyHistory key, Access before, Access after, Kind kind) {
+    @Override
+    public String reason(KeyHistory key, Access before, Access after, Kind kind) {
         if (kind == Kind.WR) {
-            return after + " read " + value(after.read) + " from " + key + ", which " + before + " wrote";
+            return after + " read " + value(before.lastWritten()) + " from " + key + ", which " + before + " wrote";
         }
         String first = kind == Kind.RW
                 ? before + " read " + value(before.read) + " from " + key

@@ -6,6 +6,8 @@
  *       the reads reveal the order of all writes that matter.
  *   <li>{@link dev.seaworthy.checker.anomaly.VersionOrder} and {@link dev.seaworthy.checker.anomaly.BalanceBounds}
  *       check necessary conditions, and leave the rest to the search.
+ *   <li>{@link dev.seaworthy.checker.anomaly.IsolationAnalysis} finds the anomalies of all isolation levels in the same
+ *       dependencies, and searches for the order of the versions that they leave open.
  * </ul>
  *
  * <p>Transactions are judged by their dependency graph, and anomalies have the names of Adya (Weak Consistency, 1999)

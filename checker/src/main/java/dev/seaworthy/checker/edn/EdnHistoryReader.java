@@ -18,6 +18,9 @@ import java.util.zip.ZipException;
  * Reads histories in the formats written by Jepsen and related tools, as described in the package documentation. The
  * format is detected from the content, never from the file name. The text is UTF-8 or UTF-16, and may be compressed
  * with gzip. UTF-8 is read as a stream and not kept. Stateless.
+ *
+ * <p>If a file has only the completions of transactions, its history is {@linkplain History#withoutRealTime without
+ * real time}.
  */
 public final class EdnHistoryReader {
     private EdnHistoryReader() {}

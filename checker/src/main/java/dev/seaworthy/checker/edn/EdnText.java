@@ -39,12 +39,12 @@ public final class EdnText {
         } else if (value instanceof Record && !(value instanceof Keyword)) {
             string(text, value.toString());
         } else if (value instanceof List<?> list) {
-            text.append('[');
+            text.append(list instanceof MapAsList ? '{' : '[');
             for (int i = 0; i < list.size(); i++) {
                 text.append(i == 0 ? "" : " ");
                 value(text, list.get(i));
             }
-            text.append(']');
+            text.append(list instanceof MapAsList ? '}' : ']');
         } else if (value instanceof Double number && !Double.isFinite(number)) {
             text.append(Double.isNaN(number) ? "##NaN" : number > 0 ? "##Inf" : "##-Inf");
         } else if (value instanceof Long

@@ -17,6 +17,10 @@ import java.util.Optional;
  *
  * <p>A process has at most one operation under way. It is free again after {@code :ok}, {@code :fail} and
  * {@code :info}; after {@code :info} the operation stays open forever.
+ *
+ * <p>Transactions may have Elle's short forms. If the first has no {@code :process}, none may have one; each is then a
+ * process, and they must not overlap. If the first one has no invocation, none may have one: the history then has no
+ * real time, and the timeline says so.
  */
 final class HistoryAssembler {
     private static final Keyword INVOKE = new Keyword("invoke");
@@ -32,6 +36,11 @@ final class HistoryAssembler {
     /** The operation that each process has under way. */
     private final Map<Long, Integer> underWay = new LinkedHashMap<>();
 
+    /** Why an invocation is refused; null unless the first transaction had none. */
+    private HistoryFormatException missingInvocation;
+
+    private boolean lacksProcesses;
+
     HistoryAssembler(ByteSource source, Optional<Model<?>> model, Timeline timeline) {
         this.timeline = timeline;
         this.source = source;
@@ -39,7 +48,7 @@ final class HistoryAssembler {
     }
 
     History history() {
-        return history.build();
+        return missingInvocation == null ? history.build() : history.build().withoutRealTime();
     }
 
     /** How many operations have begun. */
@@ -52,10 +61,14 @@ final class HistoryAssembler {
      * timeline.
      */
     void add(RawEvent event) {
-        if (!event.has(RawEvent.PROCESS)) {
+        lacksProcesses |= history.size() == 0 && !event.has(RawEvent.PROCESS) && hasTransaction(event);
+        if (lacksProcesses && event.content(RawEvent.PROCESS) instanceof Long) {
+            throw problem(
+                    event.position(RawEvent.PROCESS), "expected no :process, because the first operation has none");
+        } else if (!lacksProcesses && !event.has(RawEvent.PROCESS)) {
             throw problem(event.position(), "expected an operation with a :process");
         }
-        if (!(event.content(RawEvent.PROCESS) instanceof Long)) {
+        if (event.has(RawEvent.PROCESS) && !(event.content(RawEvent.PROCESS) instanceof Long)) {
             refuseClient(event);
             Object value = event.content(RawEvent.VALUE);
             Object function = event.has(RawEvent.FUNCTION) ? event.content(RawEvent.FUNCTION) : "event";
@@ -63,19 +76,42 @@ final class HistoryAssembler {
             return;
         }
         timeline.addEvent(event.time());
-        long process = (Long) event.content(RawEvent.PROCESS);
         String type = keyword(event, ":type", RawEvent.TYPE);
-        String function = isUnnamedTransaction(event) ? "txn" : keyword(event, ":f", RawEvent.FUNCTION);
+        long process =
+                lacksProcesses ? (long) history.size() - underWay.size() : (Long) event.content(RawEvent.PROCESS);
+        boolean isTransaction = !event.has(RawEvent.FUNCTION) && (hasTransaction(event) || isInTransaction(process));
+        String function = isTransaction ? "txn" : keyword(event, ":f", RawEvent.FUNCTION);
         Object key = event.content(RawEvent.KEY);
         refuseUnreadable(key, source);
         switch (type) {
-            case "invoke" -> invoke(event, process, function);
-            case "ok", "fail", "info" -> complete(event, process, function, type);
+            case "invoke" -> {
+                if (missingInvocation != null) {
+                    throw missingInvocation;
+                }
+                invoke(event, process, function);
+            }
+            case "ok", "fail", "info" -> {
+                if (history.size() == 0 && function.equals("txn")) {
+                    missingInvocation = withoutInvocation(event, process, function);
+                    timeline.setLacksInvocations();
+                }
+                if (missingInvocation != null && function.equals("txn")) {
+                    timeline.addEvent(event.time());
+                    invoke(event, process, function);
+                }
+                complete(event, process, function, type);
+            }
             default ->
                 throw problem(
                         event.position(RawEvent.TYPE),
                         "expected :invoke, :ok, :fail or :info as :type, found :" + type);
         }
+    }
+
+    /** The completion of a transaction that has not succeeded needs no value. */
+    private boolean isInTransaction(long process) {
+        return underWay.containsKey(process)
+                && history.operation(underWay.get(process)).function().equals("txn");
     }
 
     /** Counts an event of a process that is not a client. */
@@ -85,10 +121,8 @@ final class HistoryAssembler {
         timeline.addFault(text);
     }
 
-    /** Elle's histories need no function. */
-    private static boolean isUnnamedTransaction(RawEvent event) {
-        return !event.has(RawEvent.FUNCTION)
-                && event.content(RawEvent.VALUE) instanceof List<?> parts
+    private static boolean hasTransaction(RawEvent event) {
+        return event.content(RawEvent.VALUE) instanceof List<?> parts
                 && parts.stream().allMatch(part -> MicroOperation.of(part) != null);
     }
 
@@ -118,7 +152,9 @@ final class HistoryAssembler {
 
     private void invoke(RawEvent event, long process, String function) {
         Integer open = underWay.get(process);
-        if (open != null) {
+        if (open != null && !event.has(RawEvent.PROCESS)) {
+            throw problem(event.position(), "expected a :process, because another operation is under way");
+        } else if (open != null) {
             throw problem(
                     event.position(),
                     "process " + process + " invokes :" + function + " while its :"
@@ -135,8 +171,7 @@ final class HistoryAssembler {
     private void complete(RawEvent event, long process, String function, String type) {
         Integer open = underWay.remove(process);
         if (open == null) {
-            throw problem(
-                    event.position(), "process " + process + " completes :" + function + " without an invocation");
+            throw withoutInvocation(event, process, function);
         }
         Operation invoked = history.operation(open);
         if (!function.equals(invoked.function())) {
@@ -158,6 +193,10 @@ final class HistoryAssembler {
         } else {
             history.otherEvent();
         }
+    }
+
+    private HistoryFormatException withoutInvocation(RawEvent event, long process, String function) {
+        return problem(event.position(), "process " + process + " completes :" + function + " without an invocation");
     }
 
     private void answer(RawEvent event, int open, Operation invoked) {

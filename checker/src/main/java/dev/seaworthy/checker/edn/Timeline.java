@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The recorded times and the faults of a file, which no verdict depends on. Events are identified by their position,
- * which is also the time of operations. Filled by {@link EdnHistoryReader}; not thread-safe.
+ * The recorded times and the faults of a file. Events are identified by their position, which is also the time of
+ * operations. Filled by {@link EdnHistoryReader}; not thread-safe.
  */
 public final class Timeline {
     private static final long NONE = Long.MIN_VALUE;
@@ -18,6 +18,7 @@ public final class Timeline {
     private final List<Fault> faults = new ArrayList<>();
     private long[] nanos = new long[16];
     private int events;
+    private boolean lacksInvocations;
 
     /** @param time the content of {@code :time}, or null */
     void addEvent(Object time) {
@@ -30,6 +31,15 @@ public final class Timeline {
     /** The last event is a fault. */
     void addFault(String text) {
         faults.add(new Fault(events - 1, text));
+    }
+
+    void setLacksInvocations() {
+        lacksInvocations = true;
+    }
+
+    /** Whether the file has only completions, so that only the order within each process is real. */
+    public boolean lacksInvocations() {
+        return lacksInvocations;
     }
 
     /** In the order of the file. */

@@ -39,7 +39,7 @@ public final class Unordered {
         sorted.sort((one, other) -> compare(one.get(0), other.get(0)));
         List<Object> flat = new ArrayList<>(entries.size());
         sorted.forEach(flat::addAll);
-        return Collections.unmodifiableList(flat);
+        return new MapAsList(flat);
     }
 
     /** A total order of all values, in which only equal values compare as equal. */

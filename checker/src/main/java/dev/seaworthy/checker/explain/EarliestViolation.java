@@ -52,7 +52,7 @@ record EarliestViolation<S>(List<Operation> operations, ShortestPrefix<S> prefix
         return new EarliestViolation<>(partitions.get(key), best, best.conflict(history), scope);
     }
 
-    private static Map<Object, List<Operation>> partitions(History history, Model<?> model) {
+    static Map<Object, List<Operation>> partitions(History history, Model<?> model) {
         return history.operations().stream()
                 .filter(it -> it.isOk() || it.isInfo() && !model.isReadOnly(it))
                 .collect(Collectors.groupingBy(model::partitionOf, LinkedHashMap::new, Collectors.toList()));

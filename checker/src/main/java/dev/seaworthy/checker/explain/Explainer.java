@@ -11,6 +11,8 @@ import dev.seaworthy.checker.Refutation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -54,7 +56,8 @@ public final class Explainer {
                 prefix.isShortest(),
                 prefix.longest());
         if (violation.conflict().anomaly().isPresent()) {
-            return ofAnomaly(history, trial, violation, failing);
+            return ofAnomaly(
+                    history, model, violation.conflict(), prefix.failing(), failing, trial.cost(), violation.scope());
         }
         Reductions<S> reductions = new Reductions<>(model);
         SubHistory<S> least = shrink(history, trial, violation, reductions);
@@ -82,6 +85,24 @@ public final class Explainer {
                 violation.scope());
     }
 
+    /**
+     * Explains the anomaly that a check of an isolation level has found, without regard to real time.
+     *
+     * @throws NoSuchElementException if the conflict has no anomaly
+     */
+    public static <S> Explanation explainAnomaly(History history, Model<S> model, Conflict conflict) {
+        Map<Object, List<Operation>> partitions = EarliestViolation.partitions(history, model);
+        List<Operation> all = partitions.getOrDefault(conflict.partition(), history.operations());
+        return ofAnomaly(
+                history,
+                model,
+                conflict,
+                all,
+                new FailingPrefix(all.size(), conflict.operations().get(0), false, List.of()),
+                0,
+                new Scope(partitions.size(), 1, false, false));
+    }
+
     private static <S> SubHistory<S> shrink(
             History history, PartialCheck<S> trial, EarliestViolation<S> violation, Reductions<S> reductions) {
         Conflict conflict = violation.conflict();
@@ -102,19 +123,20 @@ public final class Explainer {
 
     /** An anomaly is its own proof. */
     private static <S> Explanation ofAnomaly(
-            History history, PartialCheck<S> trial, EarliestViolation<S> violation, FailingPrefix prefix) {
-        Anomaly anomaly = violation.conflict().anomaly().orElseThrow();
-        Model<S> model = trial.model();
+            History history,
+            Model<S> model,
+            Conflict conflict,
+            List<Operation> failing,
+            FailingPrefix prefix,
+            long cost,
+            Scope scope) {
+        Anomaly anomaly = conflict.anomaly().orElseThrow();
         List<Operation> operations = anomaly.operations().stream()
                 .map(it -> history.operation(it.index()))
                 .toList();
         return new Explanation(
-                violation.conflict().partition(),
-                operations.size() == 1
-                                && model.fromNowhere(violation.prefix().failing())
-                                        .isPresent()
-                        ? Rule.NEVER_WRITTEN
-                        : Rule.NO_ORDER,
+                conflict.partition(),
+                operations.size() == 1 && model.fromNowhere(failing).isPresent() ? Rule.NEVER_WRITTEN : Rule.NO_ORDER,
                 anomaly.sentence(),
                 prefix,
                 new InitialCondition(InitialCondition.Kind.INITIAL, List.of(model.describeState(model.initial()))),
@@ -123,9 +145,9 @@ public final class Explainer {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                trial.cost(),
+                cost,
                 Optional.of(anomaly),
-                violation.scope());
+                scope);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.seaworthy.checker.Shortened;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Writes an explanation as lines of text. */
 final class ExplanationText {
@@ -20,9 +21,7 @@ final class ExplanationText {
     static String of(Explanation explanation) {
         StringBuilder text = new StringBuilder();
         text.append(explanation.title());
-        if (!explanation.partition().equals("")) {
-            text.append(" on ").append(explanation.partition());
-        }
+        placeOf(explanation).ifPresent(place -> text.append(" on ").append(place));
         text.append('\n').append(sentence(explanation)).append("\n\n");
         text.append(row("operation", "process", "from..to", "what"));
         List<Culprit> culprits = explanation.operations();
@@ -34,16 +33,28 @@ final class ExplanationText {
         return text.toString();
     }
 
-    /** A cycle has one line for each dependency. */
+    /** The partition in words; empty if there is only one. Some models have one for each value. */
+    static Optional<String> placeOf(Explanation explanation) {
+        Object partition = explanation.partition();
+        boolean isKey = explanation.operations().stream()
+                .anyMatch(it -> partition.equals(it.operation().key()));
+        return partition.equals("") ? Optional.empty() : Optional.of((isKey ? "key " : "") + partition);
+    }
+
     static String sentence(Explanation explanation) {
-        List<Dependency> cycle = explanation.anomaly().map(Anomaly::cycle).orElse(List.of());
+        return explanation.anomaly().map(ExplanationText::sentence).orElse(explanation.sentence());
+    }
+
+    /** A cycle has one line for each dependency. */
+    static String sentence(Anomaly anomaly) {
+        List<Dependency> cycle = anomaly.cycle();
         StringBuilder lines = new StringBuilder(
-                cycle.isEmpty() ? explanation.sentence() : "Each operation must precede the next, in a cycle:");
-        for (Dependency step : cycle) {
+                cycle.isEmpty() ? anomaly.sentence() : "Each operation must precede the next, in a cycle:");
+        for (Dependency step : cycle.subList(0, Math.min(ROWS_MAX, cycle.size()))) {
             lines.append("\n  #" + step.before().index() + " → #" + step.after().index() + " ("
                     + step.kind().word() + "): " + step.reason() + '.');
         }
-        return lines.toString();
+        return lines + (cycle.size() > ROWS_MAX ? "\n  and " + (cycle.size() - ROWS_MAX) + " more" : "");
     }
 
     /** The operation in words, and a note if the contradiction does not depend on its completion. */
@@ -68,6 +79,7 @@ final class ExplanationText {
     /** Additional remarks, one sentence each. */
     static List<String> notes(Explanation explanation) {
         List<String> notes = new ArrayList<>();
+        explanation.anomaly().ifPresent(it -> it.meaning().ifPresent(meaning -> notes.add(it.name() + ": " + meaning)));
         if (!explanation.order().isEmpty()) {
             List<String> pairs = new ArrayList<>();
             explanation

@@ -2,6 +2,8 @@ package dev.seaworthy.checker.explain;
 
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.IsolationLevel;
+import dev.seaworthy.checker.Linearization;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.edn.Timeline;
@@ -27,9 +29,9 @@ public final class HtmlPage {
      *
      * @param title the name of the history, such as its file name
      * @param remarks sentences about the history, such as the weaker guarantees it satisfies
-     * @param isSerializability whether the verdict disregards real time
+     * @param level what the verdict is about; strict serializability stands for linearizability
      */
-    public record Context(String title, List<String> remarks, Timeline timeline, boolean isSerializability) {}
+    public record Context(String title, List<String> remarks, Timeline timeline, IsolationLevel level) {}
 
     private HtmlPage() {}
 
@@ -58,24 +60,26 @@ public final class HtmlPage {
         parts.put("styleHash", PageTemplate.hash(style));
         parts.put("script", script);
         parts.put("scriptHash", PageTemplate.hash(script));
-        parts.put("data", PageData.of(history, model, result, explanation, context.timeline()));
+        // Below serializability, an order of the commits has no states that explain the reads.
+        Optional<Linearization> order =
+                result.linearization().filter(it -> context.level().includes(IsolationLevel.SERIALIZABLE));
+        parts.put("data", PageData.of(history, model, order, explanation, context.timeline()));
         return PageTemplate.fill(PageTemplate.resource(HtmlPage.class, "page.html"), parts);
     }
 
     /** The name of a verdict, such as {@code NOT_SERIALIZABLE}. */
-    public static String verdictName(CheckResult result, boolean isSerializability) {
-        return isSerializability
-                ? result.verdict().name().replace("LINEARIZABLE", "SERIALIZABLE")
-                : result.verdict().name();
+    public static String verdictName(CheckResult result, IsolationLevel level) {
+        return level == IsolationLevel.STRICT_SERIALIZABLE
+                ? result.verdict().name()
+                : result.verdict().name().replace("LINEARIZABLE", level.name());
     }
 
     private static String verdict(
             Context context, Model<?> model, CheckResult result, Optional<Explanation> explanation) {
-        String name = verdictName(result, context.isSerializability()).replace('_', ' ');
+        String name = verdictName(result, context.level()).replace('_', ' ');
         String part = explanation
-                .map(Explanation::partition)
-                .filter(partition -> !partition.equals(""))
-                .map(partition -> ", on " + partition)
+                .flatMap(ExplanationText::placeOf)
+                .map(place -> ", on " + place)
                 .orElse("");
         String text = " · " + context.title() + ": " + String.format(Locale.ROOT, "%,d", result.operations())
                 + " operations on a " + model.name() + part;
@@ -93,9 +97,16 @@ public final class HtmlPage {
         return explanation
                 .map(ExplanationText::sentence)
                 .or(result::reason)
-                .orElse("Every operation can have taken effect"
-                        + (context.isSerializability() ? "" : " between its invocation and its completion,")
-                        + " in the order of the numbers.");
+                .orElse(
+                        switch (context.level()) {
+                            case STRICT_SERIALIZABLE ->
+                                "Every operation can have taken effect between its invocation and its completion,"
+                                        + " in the order of the numbers.";
+                            case READ_COMMITTED, SNAPSHOT_ISOLATION ->
+                                "The transactions have an order that "
+                                        + context.level().word() + " allows.";
+                            default -> "Every operation can have taken effect in the order of the numbers.";
+                        });
     }
 
     private static String rows(Optional<Explanation> explanation, Timeline timeline) {
@@ -122,8 +133,9 @@ public final class HtmlPage {
     }
 
     private static String notes(Optional<Explanation> explanation, Context context) {
-        List<String> all = new ArrayList<>(context.remarks());
+        List<String> all = new ArrayList<>();
         explanation.ifPresent(e -> all.addAll(ExplanationText.notes(e)));
+        all.addAll(context.remarks());
         long end = explanation
                 .filter(e -> e.scope().hasRealTime())
                 .map(e -> e.prefix().last().completion())

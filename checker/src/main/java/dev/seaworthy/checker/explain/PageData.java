@@ -1,6 +1,5 @@
 package dev.seaworthy.checker.explain;
 
-import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Linearization;
 import dev.seaworthy.checker.Model;
@@ -45,13 +44,17 @@ final class PageData<S> {
     private final JsonText json = new JsonText();
 
     private PageData(
-            History history, Model<S> model, CheckResult result, Optional<Explanation> explanation, Timeline timeline) {
+            History history,
+            Model<S> model,
+            Optional<Linearization> order,
+            Optional<Explanation> explanation,
+            Timeline timeline) {
         this.timeline = timeline;
         this.model = model;
         this.explanation = explanation;
         longest = explanation
                 .map(e -> e.prefix().longest())
-                .or(() -> result.linearization().map(Linearization::operations))
+                .or(() -> order.map(Linearization::operations))
                 .orElse(List.of());
         List<Operation> wanted = new ArrayList<>(history.operations());
         explanation.ifPresent(e -> wanted.removeIf(operation -> !isIn(e.partition(), operation)));
@@ -60,13 +63,18 @@ final class PageData<S> {
     }
 
     static <S> String of(
-            History history, Model<S> model, CheckResult result, Optional<Explanation> explanation, Timeline timeline) {
-        return new PageData<>(history, model, result, explanation, timeline).write();
+            History history,
+            Model<S> model,
+            Optional<Linearization> order,
+            Optional<Explanation> explanation,
+            Timeline timeline) {
+        return new PageData<>(history, model, order, explanation, timeline).write();
     }
 
     private boolean isIn(Object partition, Operation operation) {
         boolean known = operation.isFail() || model.objectionTo(operation).isEmpty();
-        return known && model.partitionOf(operation).equals(partition);
+        // A cycle of sessions can span partitions.
+        return known && (partition.equals("") || model.partitionOf(operation).equals(partition));
     }
 
     /** The operations to show: all of them, or as many as fit around the error. */

@@ -4,9 +4,9 @@ import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Keyword;
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
+import dev.seaworthy.checker.anomaly.AnomalyKind;
 import dev.seaworthy.checker.anomaly.BalanceBounds;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,15 +17,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Accounts with {@code transfer {:from a, :to b, :amount n}}, and with {@code read}, which returns a map of all
- * balances. A balance may be negative, and one that a read omits is 0. Accounts are compared by their text, because the
- * keys of JSON are strings. Each key is a separate bank.
+ * balances. A balance that a read omits is 0. Accounts are compared by their text, because the keys of JSON are
+ * strings. Each key is a separate bank.
  *
  * @param balances the initial ones; null if any will do, so that the first read in the order determines them
+ * @param forbidsOverdrafts whether a read must not see a negative balance
  */
-record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, Analysis.Source {
+record Bank(Map<String, Long> balances, boolean forbidsOverdrafts)
+        implements KeyedModel<Optional<ValueMap>>, Analysis.Source, Analysis.Commutative {
     private record Transfer(String from, String to, long amount) {
         /** Null if the value is no transfer. */
         static Transfer of(Object value) {
@@ -118,17 +121,14 @@ record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, An
     }
 
     @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
-    }
-
-    @Override
     public Optional<ValueMap> step(Optional<ValueMap> state, Operation operation) {
         if (!isRead(operation)) {
             Transfer it = Transfer.of(operation.input());
             return state.map(known -> add(add(known, it.from(), -it.amount()), it.to(), it.amount()));
         } else if (operation.isInfo()) {
             return state;
+        } else if (forbidsOverdrafts && overdraftIn(operation).isPresent()) {
+            return null;
         }
         Optional<ValueMap> seen = Optional.of(stateOf(balancesOf(operation.output())));
         return state.isEmpty() || state.equals(seen) ? seen : null;
@@ -138,6 +138,9 @@ record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, An
     public Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed) {
         try {
             Anomaly anomaly = checkTotals(operations);
+            if (anomaly == null && forbidsOverdrafts) {
+                anomaly = firstOverdraft(operations).orElse(null);
+            }
             if (anomaly == null && checkAccounts(operations, List.of()) != null) {
                 anomaly = checkAccounts(operations, failed.get());
             }
@@ -146,6 +149,22 @@ record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, An
         } catch (ArithmeticException overflow) {
             return new Analysis.Skipped("a sum exceeds 64 bits");
         }
+    }
+
+    static Optional<Anomaly> firstOverdraft(List<Operation> operations) {
+        return operations.stream()
+                .filter(it -> it.isOk() && isRead(it))
+                .flatMap(it -> overdraftIn(it).stream())
+                .findFirst();
+    }
+
+    private static Optional<Anomaly> overdraftIn(Operation read) {
+        return balancesOf(read.output()).entrySet().stream()
+                .filter(it -> it.getValue() < 0)
+                .map(it -> "#" + read.index() + " read the negative balance " + it.getValue() + " for account "
+                        + it.getKey() + '.')
+                .map(sentence -> AnomalyKind.OVERDRAFT.of(sentence, read))
+                .findFirst();
     }
 
     private Anomaly checkTotals(List<Operation> operations) {
@@ -160,7 +179,7 @@ record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, An
                                 ? "the initial ones"
                                 : "those of #" + reads.get(0).index()) + " to "
                         + expected + ", and no transfer changes the total.";
-                return Anomaly.of("wrong total", sentence, read, balances != null ? read : reads.get(0));
+                return AnomalyKind.WRONG_TOTAL.of(sentence, read, balances != null ? read : reads.get(0));
             }
         }
         return null;
@@ -238,7 +257,10 @@ record Bank(Map<String, Long> balances) implements Model<Optional<ValueMap>>, An
     public String describe(Operation operation) {
         Transfer it = Transfer.of(operation.input());
         if (isRead(operation) && operation.isOk()) {
-            return "read → " + balancesOf(operation.output());
+            return "read" + (operation.key() == null ? "" : " key " + operation.key()) + " → "
+                    + balancesOf(operation.output()).entrySet().stream()
+                            .map(account -> account.getKey() + ' ' + account.getValue())
+                            .collect(Collectors.joining(", ", "{", "}"));
         }
         String outcome = operation.isInfo() ? " (outcome unknown)" : operation.isFail() ? " (no effect)" : "";
         return (it == null ? operation.function() : "transfer " + it.amount() + " from " + it.from() + " to " + it.to())

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  *
  * @param answersRepeat whether the answer to an add is its argument and proves nothing
  */
-record Counter(boolean answersRepeat, Long initial) implements Model<Long>, Analysis.Source {
+record Counter(boolean answersRepeat, Long initial) implements KeyedModel<Long>, Analysis.Source, Analysis.Commutative {
     Counter(boolean answersRepeat) {
         this(answersRepeat, 0L);
     }
@@ -24,11 +24,6 @@ record Counter(boolean answersRepeat, Long initial) implements Model<Long>, Anal
     @Override
     public String name() {
         return "counter";
-    }
-
-    @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>A {@code drain} is one of the dequeues that {@link QueueDrains} has made of it. Its input is the number of the
  * drain and its own, and it must follow the earlier steps.
  */
-final class FifoQueue implements QueueLike<FifoQueue.State> {
+final class FifoQueue implements QueueLike<FifoQueue.State>, KeyedModel<FifoQueue.State> {
     /** @param steps by drain, the number of its latest step */
     record State(ValueSequence values, ValueMap steps) {}
 
@@ -27,11 +27,6 @@ final class FifoQueue implements QueueLike<FifoQueue.State> {
     @Override
     public State initial() {
         return new State(ValueSequence.EMPTY, ValueMap.EMPTY);
-    }
-
-    @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
     }
 
     @Override
@@ -131,7 +126,7 @@ final class FifoQueue implements QueueLike<FifoQueue.State> {
                     + (operation.isOk() ? " → " + found : " (outcome unknown)");
         }
         boolean foundNothing = isReadOnly(operation) && operation.output() == null;
-        return QueueLike.super.describe(operation) + (foundNothing ? " → nil" : "");
+        return KeyedModel.super.describe(operation) + (foundNothing ? " → nil" : "");
     }
 
     @Override
@@ -139,7 +134,7 @@ final class FifoQueue implements QueueLike<FifoQueue.State> {
         String values = state.values().size() == 0 ? "the queue is empty" : "the queue holds " + state.values();
         return state.steps().size() == 0
                 ? values
-                : values + ", and drains have reached "
-                        + state.steps().describe("steps", (drain, step) -> "step " + step);
+                : values + ", but no drain can go back before its latest step "
+                        + state.steps().describe("steps", (drain, step) -> step.toString());
     }
 }

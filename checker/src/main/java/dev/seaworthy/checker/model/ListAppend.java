@@ -2,7 +2,6 @@ package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.anomaly.AppendOrder;
@@ -16,7 +15,12 @@ import java.util.function.Supplier;
  * list value]} that take effect together, in this order. The answer repeats it with the values read, where nil is an
  * empty list. Each key has lists of its own.
  */
-record ListAppend() implements Model<ValueMap>, Analysis.Source {
+record ListAppend() implements KeyedModel<ValueMap>, Analysis.Source, Analysis.Transactional {
+    @Override
+    public Optional<Object> initialValue() {
+        return Optional.empty();
+    }
+
     @Override
     public String name() {
         return "list-append";
@@ -25,11 +29,6 @@ record ListAppend() implements Model<ValueMap>, Analysis.Source {
     @Override
     public ValueMap initial() {
         return ValueMap.EMPTY;
-    }
-
-    @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
     }
 
     @Override
@@ -82,9 +81,7 @@ record ListAppend() implements Model<ValueMap>, Analysis.Source {
 
     @Override
     public String describe(Operation operation) {
-        String outcome = operation.isInfo() ? " (outcome unknown)" : operation.isFail() ? " (no effect)" : "";
-        return "txn " + (operation.key() == null ? "" : operation.key() + " ")
-                + (operation.isOk() ? operation.output() : operation.input()) + outcome;
+        return TransactionSyntax.describe(operation);
     }
 
     @Override

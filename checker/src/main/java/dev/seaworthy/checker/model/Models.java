@@ -1,5 +1,6 @@
 package dev.seaworthy.checker.model;
 
+import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Model;
@@ -23,7 +24,8 @@ public final class Models {
             Map.entry("rw-register", multiRegister(null)),
             Map.entry("bank", bank()),
             Map.entry("versioned-register", versionedRegister()),
-            Map.entry("unique-ids", uniqueIds()));
+            Map.entry("unique-ids", uniqueIds()),
+            Map.entry("unordered-queue", unorderedQueue()));
 
     private Models() {}
 
@@ -74,6 +76,11 @@ public final class Models {
         return new FifoQueue();
     }
 
+    /** Like {@link #fifoQueue}, but a {@code dequeue} may return any of the values. */
+    public static Model<?> unorderedQueue() {
+        return new UnorderedQueue(null);
+    }
+
     /** A set with {@code add}, {@code remove}, {@code contains} and {@code read}, initially empty. */
     public static Model<?> set() {
         return new SetModel(false);
@@ -91,7 +98,24 @@ public final class Models {
 
     /** Accounts with {@code transfer} and {@code read}, and any initial balances: Jepsen's bank workload. */
     public static Model<?> bank() {
-        return new Bank(null);
+        return new Bank(null, false);
+    }
+
+    /**
+     * The same bank, in which a read must not see a negative balance.
+     *
+     * @throws IllegalArgumentException if the model is no built-in bank
+     */
+    public static Model<?> withoutOverdrafts(Model<?> bank) {
+        if (bank instanceof Bank it) {
+            return new Bank(it.balances(), true);
+        }
+        throw new IllegalArgumentException("a " + bank.name() + " has no balances");
+    }
+
+    /** The first read of a negative balance in a history that the model accepts; empty if the model is no bank. */
+    public static Optional<Anomaly> firstOverdraft(Model<?> model, History history) {
+        return model instanceof Bank ? Bank.firstOverdraft(history.operations()) : Optional.empty();
     }
 
     /** A cas-register whose arguments and answers are pairs {@code [version value]}, as in Jepsen's test of etcd. */
@@ -172,7 +196,7 @@ public final class Models {
             case "multi-register", "rw-register" -> registers(history, initial);
             case "kv" -> initial == null || initial instanceof String ? keyValue((String) initial) : null;
             case "counter" -> initial instanceof Long count ? new Counter(answersRepeat(history), count) : null;
-            case "bank" -> Bank.balancesOf(initial) == null ? null : new Bank(Bank.balancesOf(initial));
+            case "bank" -> Bank.balancesOf(initial) == null ? null : new Bank(Bank.balancesOf(initial), false);
             default -> throw new IllegalArgumentException("a " + name + " has no initial value to choose");
         };
         if (model == null) {

@@ -2,7 +2,6 @@ package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.anomaly.MicroOperation;
@@ -21,7 +20,7 @@ import java.util.function.Supplier;
  *
  * <p>All registers have the same initial value. The state holds only those with another value.
  */
-final class MultiRegister implements Model<ValueMap>, Analysis.Source {
+final class MultiRegister implements KeyedModel<ValueMap>, Analysis.Source, Analysis.Transactional {
     private final Object initial;
     private final boolean oneByOne;
 
@@ -34,7 +33,7 @@ final class MultiRegister implements Model<ValueMap>, Analysis.Source {
     @Override
     public Object partitionOf(Operation operation) {
         if (!oneByOne) {
-            return KeyPartitions.partitionOf(operation);
+            return KeyedModel.keyOf(operation);
         }
         Object register = onlyRegister(operation).orElse("");
         return operation.key() == null ? register : List.of(operation.key(), register);
@@ -64,6 +63,11 @@ final class MultiRegister implements Model<ValueMap>, Analysis.Source {
     @Override
     public String name() {
         return "multi-register";
+    }
+
+    @Override
+    public Optional<Object> initialValue() {
+        return Optional.of(initial);
     }
 
     @Override
@@ -140,5 +144,10 @@ final class MultiRegister implements Model<ValueMap>, Analysis.Source {
     public Optional<String> objectionTo(Operation operation) {
         String form = "[:read register value] and [:write register value], or :r and :w";
         return TransactionSyntax.objectionTo(operation, name(), MicroOperation.WRITE, form);
+    }
+
+    @Override
+    public String describe(Operation operation) {
+        return TransactionSyntax.describe(operation);
     }
 }

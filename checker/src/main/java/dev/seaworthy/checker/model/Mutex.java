@@ -1,6 +1,5 @@
 package dev.seaworthy.checker.model;
 
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import java.util.Optional;
@@ -10,7 +9,7 @@ import java.util.Optional;
  * The answer false means that the call did not succeed, as that of a {@code tryLock}; other answers and all inputs are
  * ignored. Each key is a separate lock. The state says whether it is held.
  */
-final class Mutex implements Model<Boolean> {
+final class Mutex implements KeyedModel<Boolean> {
     @Override
     public String name() {
         return "mutex";
@@ -19,11 +18,6 @@ final class Mutex implements Model<Boolean> {
     @Override
     public Boolean initial() {
         return false;
-    }
-
-    @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Prepares Jepsen's {@code drain} for {@link Models#fifoQueue}. A drain dequeues until it finds the queue empty, and
+ * Prepares Jepsen's {@code drain} for both models of queues. A drain dequeues until it finds the queue empty, and
  * returns the list of values. It is not atomic: other operations may take effect between its steps. Stateless.
  */
 public final class QueueDrains {
@@ -31,7 +31,7 @@ public final class QueueDrains {
                 continue;
             }
             List<?> values = valuesOf(it);
-            Integer lost = it.isInfo() ? missing.remove(KeyPartitions.partitionOf(it)) : null;
+            Integer lost = it.isInfo() ? missing.remove(KeyedModel.keyOf(it)) : null;
             int steps = lost == null ? values.size() + 1 : Math.max(1, lost);
             for (int step = 0; step < steps; step++) {
                 all.add(new Operation(
@@ -74,7 +74,7 @@ public final class QueueDrains {
                 case "drain" -> -valuesOf(it).size();
                 default -> it.output() == null || it.output().equals(Keyword.ABSENT) ? 0 : -1;
             };
-            missing.merge(KeyPartitions.partitionOf(it), change, Integer::sum);
+            missing.merge(KeyedModel.keyOf(it), change, Integer::sum);
         }
         return missing;
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * <p>A completed read of nil saw the register unset. The state is the value, or {@link Keyword#ABSENT}.
  */
-record Register(boolean hasCas, Object initial) implements RegisterLike<Object> {
+record Register(boolean hasCas, Object initial) implements RegisterLike<Object>, KeyedModel<Object> {
     Register {
         initial = Keyword.absentIfNull(initial);
     }
@@ -23,11 +23,6 @@ record Register(boolean hasCas, Object initial) implements RegisterLike<Object> 
     @Override
     public String name() {
         return hasCas ? "cas-register" : "register";
-    }
-
-    @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
     }
 
     @Override
@@ -97,10 +92,10 @@ record Register(boolean hasCas, Object initial) implements RegisterLike<Object> 
     @Override
     public String describe(Operation operation) {
         if (isRead(operation) && operation.isOk()) {
-            String key = operation.key() == null ? "" : operation.key() + " ";
+            String key = operation.key() == null ? "" : "key " + operation.key() + " ";
             return "read " + key + "→ " + (operation.output() == null ? "nil" : operation.output());
         }
-        return RegisterLike.super.describe(operation);
+        return KeyedModel.super.describe(operation);
     }
 
     @Override

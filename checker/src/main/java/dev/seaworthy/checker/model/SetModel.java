@@ -2,7 +2,6 @@ package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.anomaly.SetOrder;
@@ -24,9 +23,10 @@ import java.util.function.Supplier;
  *   <tr><td>read</td><td>nil</td><td>a list of all values, each once, in any order</td></tr>
  * </table>
  *
- * <p>Each key is a separate set. If a history has no {@code read}, each value can be a partition.
+ * <p>{@code broadcast} is another name for {@code add}. Each key is a separate set. If a history has no {@code read},
+ * each value can be a partition.
  */
-record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Source {
+record SetModel(boolean valueByValue) implements KeyedModel<ValueMap>, Analysis.Source {
     @Override
     public String name() {
         return "set";
@@ -40,7 +40,7 @@ record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Sourc
     @Override
     public Object partitionOf(Operation operation) {
         if (!valueByValue) {
-            return KeyPartitions.partitionOf(operation);
+            return KeyedModel.keyOf(operation);
         }
         Object value = Keyword.absentIfNull(operation.input());
         return operation.key() == null ? value : List.of(operation.key(), value);
@@ -54,7 +54,7 @@ record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Sourc
         Object value = Keyword.absentIfNull(operation.input());
         boolean present = state.contains(value);
         return switch (operation.function()) {
-            case "add" -> mayAnswer(operation, !present) ? state.with(value, true) : null;
+            case "add", "broadcast" -> mayAnswer(operation, !present) ? state.with(value, true) : null;
             case "remove" -> mayAnswer(operation, present) ? state.without(value) : null;
             case "contains" -> mayAnswer(operation, present) ? state : null;
             default -> throw new IllegalArgumentException("a set has no function " + operation.function());
@@ -106,7 +106,7 @@ record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Sourc
     public Optional<Operation> fromNowhere(List<Operation> operations) {
         LinkedHashSet<Object> added = new LinkedHashSet<>();
         for (Operation operation : operations) {
-            if (operation.function().equals("add") && !isReadOnly(operation)) {
+            if (SetOrder.isAdd(operation) && !isReadOnly(operation)) {
                 added.add(Keyword.absentIfNull(operation.input()));
             }
         }
@@ -124,7 +124,7 @@ record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Sourc
             // A set that is kept under a key does not exist before its first add, and is read as nil.
             return operation.output() == null ? List.of() : (List<?>) operation.output();
         }
-        boolean wasThere = !operation.function().equals("add");
+        boolean wasThere = !SetOrder.isAdd(operation);
         return operation.output() instanceof Boolean answer && answer == wasThere
                 ? Arrays.asList(operation.input())
                 : List.of();
@@ -133,7 +133,7 @@ record SetModel(boolean valueByValue) implements Model<ValueMap>, Analysis.Sourc
     @Override
     public Optional<String> objectionTo(Operation operation) {
         return switch (operation.function()) {
-            case "add", "remove" -> Optional.empty();
+            case "add", "broadcast", "remove" -> Optional.empty();
             case "contains" ->
                 operation.isOk() && !(operation.output() instanceof Boolean)
                         ? Optional.of("a contains is answered with true or false, not with " + operation.output())

@@ -3,7 +3,9 @@ package dev.seaworthy.checker.model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.anomaly.MicroOperation;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The form of transactions, for the models that have them. */
 final class TransactionSyntax {
@@ -11,6 +13,21 @@ final class TransactionSyntax {
 
     static boolean isReadOnly(Operation operation) {
         return ((List<?>) operation.input()).stream().allMatch(part -> MicroOperation.of(part) == MicroOperation.READ);
+    }
+
+    /** An answer repeats the transaction, so it stands for both. */
+    static String describe(Operation operation) {
+        String outcome = operation.isInfo() ? " (outcome unknown)" : operation.isFail() ? " (no effect)" : "";
+        return operation.function()
+                + (operation.key() == null ? " " : " key " + operation.key() + ": ")
+                + textOf(operation.isOk() ? operation.output() : operation.input())
+                + outcome;
+    }
+
+    private static String textOf(Object value) {
+        return value instanceof List<?> list
+                ? list.stream().map(TransactionSyntax::textOf).collect(Collectors.joining(" ", "[", "]"))
+                : Objects.toString(value, "nil");
     }
 
     /**

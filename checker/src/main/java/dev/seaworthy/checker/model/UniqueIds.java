@@ -1,16 +1,18 @@
 package dev.seaworthy.checker.model;
 
+import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.checker.anomaly.AnomalyKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A source of ids, whose {@code generate} never returns the same one twice. Each id is a partition, whose state is
  * whether it was returned. Each key is a separate source.
  */
-record UniqueIds() implements Model<Boolean> {
+record UniqueIds() implements KeyedModel<Boolean>, Analysis.Source {
     @Override
     public String name() {
         return "unique-ids";
@@ -33,6 +35,17 @@ record UniqueIds() implements Model<Boolean> {
             return state;
         }
         return state ? null : Boolean.TRUE;
+    }
+
+    @Override
+    public Analysis analyze(List<Operation> operations, Supplier<List<Operation>> failed) {
+        if (operations.size() < 2) {
+            return new Analysis.Ordered(operations);
+        }
+        Operation first = operations.get(0);
+        Operation second = operations.get(1);
+        String sentence = "#" + first.index() + " and #" + second.index() + " have both received this id.";
+        return new Analysis.Refuted(AnomalyKind.DUPLICATE_ID.of(sentence, first, second));
     }
 
     /** An id that no client has received restricts nothing. */

@@ -1,7 +1,6 @@
 package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Keyword;
-import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Optional;
  * answer, the version is the one after the operation, or nil if the store does not say. Each key is a separate
  * register.
  */
-record VersionedRegister() implements Model<VersionedRegister.State> {
+record VersionedRegister() implements KeyedModel<VersionedRegister.State> {
     record State(long version, Object value) {}
 
     @Override
@@ -25,11 +24,6 @@ record VersionedRegister() implements Model<VersionedRegister.State> {
     @Override
     public State initial() {
         return new State(0, Keyword.ABSENT);
-    }
-
-    @Override
-    public Object partitionOf(Operation operation) {
-        return KeyPartitions.partitionOf(operation);
     }
 
     private static Object part(Object pair, int index) {

@@ -153,9 +153,9 @@
       if (row % 2 === 0) moved.append(element('rect', { class: 'stripe', x: left, y, width, height: ROW }));
     });
     for (const one of layout.breaks) {
-      if (one.x < left - 60 || one.x > right + 60) continue;
+      if (one.x < left || one.x > right) continue;
       moved.append(element('path', { class: 'gap', d: `M${one.x} ${TOP}V${layout.height - 22}` }));
-      moved.append(element('text', { class: 'gaps', x: one.x, y: layout.height - 7 }, `${one.hidden} not shown`));
+      moved.append(element('text', { class: 'gaps', x: Math.min(Math.max(one.x, left + 60), right - 60), y: layout.height - 7 }, `${one.hidden} not shown`));
     }
     const sight = layout.boxes.filter(box =>
       box.x2 >= left && box.x1 <= right && box.y + ROW >= top && box.y - ROW <= bottom);

@@ -28,7 +28,7 @@ class HtmlPageTest {
     void pageIsCompleteWithoutScripts() {
         String page = Pages.of(Pages.staleRead());
         assertTrue(page.contains("<h1>A stale read</h1>"), page);
-        assertTrue(page.contains("<b>NOT LINEARIZABLE</b> · history.edn: 7 operations on a kv, on x"));
+        assertTrue(page.contains("<b>NOT LINEARIZABLE</b> · history.edn: 7 operations on a kv, on key x"));
         assertTrue(page.contains("#5 get x → one by process 2 saw the stale value &quot;one&quot;"));
         assertEquals(2, count(page, "<tr tabindex=\"0\" data-op="));
         assertTrue(page.indexOf("<h1>") < page.indexOf("application/json"), "what matters comes first");

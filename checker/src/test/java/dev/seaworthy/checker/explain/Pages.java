@@ -6,6 +6,7 @@ import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.edn.EdnHistoryReader;
 import dev.seaworthy.checker.edn.Timeline;
@@ -35,7 +36,7 @@ final class Pages {
     }
 
     static HtmlPage.Context context(Timeline timeline) {
-        return new HtmlPage.Context("history.edn", List.of(), timeline, false);
+        return new HtmlPage.Context("history.edn", List.of(), timeline, IsolationLevel.STRICT_SERIALIZABLE);
     }
 
     /** A stale read of a list after a fault, with recorded times. */

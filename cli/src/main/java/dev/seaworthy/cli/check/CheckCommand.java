@@ -3,6 +3,7 @@ package dev.seaworthy.cli.check;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.checker.Budget;
+import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.cli.common.AnsiStyle;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,8 +32,9 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy check}: says whether recorded histories are linearizable, and if not, why. */
 @Command(
         name = "check",
-        description = "Decide whether a recorded history is linearizable and, if it is not, show which "
-                + "operations conflict.",
+        description =
+                "Decide whether a recorded history is linearizable, or has an isolation level. If not, show which "
+                        + "operations conflict.",
         footer = "0 linearizable, 1 not linearizable, 2 bad usage or unreadable file, 3 unknown: "
                 + "time, memory or budget ran out. With several files, the first of 2, 1, 3 and 0 that "
                 + "applies to any of them.")
@@ -52,8 +55,8 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--model",
             paramLabel = "MODEL",
             description = "register, cas-register, versioned-register, kv, multi-register, rw-register, list-append, "
-                    + "mutex, counter, bank, fifo-queue, set, unique-ids, or the full name of your own Model class; "
-                    + "default: derived from the operations.")
+                    + "mutex, counter, bank, fifo-queue, unordered-queue, set, unique-ids, or the full name "
+                    + "of your own Model class; default: guessed from the operations.")
     private String modelName;
 
     @Option(
@@ -67,6 +70,28 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Disregard real time: check transactions for serializability instead of strict "
                     + "serializability.")
     private boolean serializable;
+
+    @Option(
+            names = "--isolation",
+            paramLabel = "LEVEL",
+            description = "For list-append and register transactions: read-committed, snapshot-isolation, "
+                    + "serializable, strong-session-serializable, or strict-serializable (default).")
+    private String isolation;
+
+    @Option(names = "--no-overdraft", description = "In a bank, a read of a negative balance is a violation.")
+    private boolean forbidsOverdrafts;
+
+    @Option(
+            names = "--require-coverage",
+            description = "The verdict is unknown instead of a pass if some function never succeeded, or fewer "
+                    + "than 5%% of the operations did.")
+    private boolean requiresCoverage;
+
+    @Option(
+            names = "--accept-necessary",
+            description = "Exit with 0 if the verdict is unknown, but the model's necessary conditions hold. "
+                    + "That is no proof.")
+    private boolean acceptsNecessary;
 
     @Option(
             names = "--checker",
@@ -182,6 +207,9 @@ public final class CheckCommand implements Callable<Integer> {
         if (initial != null && isOwnModel()) {
             throw new ParameterException(spec.commandLine(), "--initial is for built-in models, not for " + modelName);
         }
+        if (forbidsOverdrafts && isOwnModel()) {
+            throw new ParameterException(spec.commandLine(), "--no-overdraft is for a bank, not for " + modelName);
+        }
         if (!CheckerChoice.names().contains(checkerName)) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -199,13 +227,33 @@ public final class CheckCommand implements Callable<Integer> {
                 new ModelChoice(
                         Optional.ofNullable(modelName),
                         isOwnModel() ? Optional.of(ModelLoader.load(modelName, classPath)) : Optional.empty(),
-                        Optional.ofNullable(initial)),
-                serializable,
+                        Optional.ofNullable(initial),
+                        forbidsOverdrafts),
+                new CheckRules(level(), requiresCoverage, acceptsNecessary),
                 checkerName,
                 budget != null ? budget : Budget.GENEROUS.visitedMax(),
                 memory != null ? OptionalLong.of(memory) : OptionalLong.empty(),
                 Optional.ofNullable(time),
                 classPath);
+    }
+
+    private Optional<IsolationLevel> level() {
+        if (isolation == null) {
+            return serializable ? Optional.of(IsolationLevel.SERIALIZABLE) : Optional.empty();
+        } else if (serializable) {
+            throw new ParameterException(
+                    spec.commandLine(), "--serializable is a level, too: leave it out, or --isolation");
+        }
+        List<String> words =
+                Stream.of(IsolationLevel.values()).map(IsolationLevel::word).toList();
+        if (!words.contains(isolation)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "there is no isolation level '" + isolation + "'; there are " + String.join(", ", words));
+        }
+        return Stream.of(IsolationLevel.values())
+                .filter(it -> it.word().equals(isolation))
+                .findFirst();
     }
 
     private void printVerdict(CheckReport report) {

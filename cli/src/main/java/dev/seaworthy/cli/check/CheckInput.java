@@ -25,9 +25,10 @@ import java.util.function.Supplier;
  * @param file where it came from
  * @param history its operations, all in the language of the model
  * @param model what judges them
+ * @param isGuessed whether the model was chosen by the operations
  * @param timeline the file's recorded times and faults
  */
-record CheckInput(Path file, History history, Model<?> model, Timeline timeline) {
+record CheckInput(Path file, History history, Model<?> model, boolean isGuessed, Timeline timeline) {
     /**
      * Reads a file.
      *
@@ -44,13 +45,18 @@ record CheckInput(Path file, History history, Model<?> model, Timeline timeline)
                     : inFile(file, () -> IndependentKeys.of(read).orElse(read));
             if (choice.own().isPresent()) {
                 requireLanguageOf(choice.own().get(), file, keyed, "");
-                return new CheckInput(file, keyed, choice.own().get(), timeline);
+                return new CheckInput(file, keyed, choice.own().get(), false, timeline);
             }
             String name = inFile(file, () -> choice.nameFor(keyed));
-            History history = name.equals("fifo-queue") ? inFile(file, () -> QueueDrains.split(keyed)) : keyed;
+            History history = name.endsWith("-queue") ? inFile(file, () -> QueueDrains.split(keyed)) : keyed;
             String advice = choice.name().isPresent() ? "" : "; --model selects another model, or a class of your own";
             requireLanguageOf(Models.named(name).orElseThrow(), file, history, advice);
-            return new CheckInput(file, history, inFile(file, () -> choice.variant(name, history)), timeline);
+            return new CheckInput(
+                    file,
+                    history,
+                    inFile(file, () -> choice.variant(name, history)),
+                    choice.name().isEmpty(),
+                    timeline);
         } catch (HistoryFormatException malformed) {
             throw new BadInputException(malformed.getMessage(), malformed);
         } catch (Deadline.ExceededException over) {

@@ -26,9 +26,9 @@ public final class CheckPage {
         CheckInput input = report.input().get();
         HtmlPage.Context context = new HtmlPage.Context(
                 input.file().getFileName().toString(),
-                report.story().remarks(),
+                report.notes(),
                 input.timeline(),
-                report.isSerializability());
+                report.judgment().level());
         String text = HtmlPage.of(
                 input.history(), input.model(), result, report.story().explanation(), context);
         try {

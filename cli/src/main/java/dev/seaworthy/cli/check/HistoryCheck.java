@@ -2,7 +2,11 @@ package dev.seaworthy.cli.check;
 
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
+import dev.seaworthy.checker.IsolationChecker;
+import dev.seaworthy.checker.IsolationLevel;
+import dev.seaworthy.checker.IsolationResult;
 import dev.seaworthy.checker.LinearizabilityChecker;
+import dev.seaworthy.checker.Workers;
 import dev.seaworthy.checker.knossos.KnossosAlgorithm;
 import dev.seaworthy.checker.knossos.KnossosSettings;
 import dev.seaworthy.cli.common.BadInputException;
@@ -20,7 +24,6 @@ import java.util.function.Consumer;
  * How histories are judged from their files. Stateless.
  *
  * @param commandContext whose clock and cores are used
- * @param isSerializability whether real time is disregarded
  * @param checker one of {@link CheckerChoice#names()}
  * @param visitedMax how many configurations a search may enter
  * @param memoryBytes how much memory deciding may take beside the history; empty: half of what that leaves of the heap
@@ -30,7 +33,7 @@ import java.util.function.Consumer;
 public record HistoryCheck(
         CommandContext commandContext,
         ModelChoice model,
-        boolean isSerializability,
+        CheckRules rules,
         String checker,
         long visitedMax,
         OptionalLong memoryBytes,
@@ -43,7 +46,7 @@ public record HistoryCheck(
         return new HistoryCheck(
                 commandContext,
                 ModelChoice.named(model),
-                false,
+                CheckRules.DEFAULT,
                 CheckerChoice.AUTO,
                 Budget.GENEROUS.visitedMax(),
                 OptionalLong.empty(),
@@ -64,14 +67,12 @@ public record HistoryCheck(
             CheckInput input = CheckInput.read(file, model, deadline);
             long memory = memoryBytes.orElseGet(() -> Heap.freeBytes() / 2);
             long start = commandContext.nanoTime().getAsLong();
-            LinearizabilityChecker chosen = CheckerChoice.named(checker, workers, deadline, knossos(deadline));
-            CheckResult result = chosen.check(input.history(), input.model(), budget(memory));
-            if (isSerializability && !result.isLinearizable()) {
-                result = chosen.check(input.history().withoutRealTime(), input.model(), budget(memory));
-            }
+            CheckGrounds grounds = CheckGrounds.of(input);
+            Judgment judgment = judge(input, workers, deadline, memory).under(rules, grounds);
             long millis =
                     TimeUnit.NANOSECONDS.toMillis(commandContext.nanoTime().getAsLong() - start);
-            CheckReport verdict = CheckReport.of(input, result, isSerializability, millis);
+            CheckReport verdict =
+                    new CheckReport(file, Optional.of(grounds), judgment, VerdictExplanation.NONE, millis);
             found.accept(verdict);
             return verdict.withStory(VerdictExplanation.of(verdict, memory, deadline));
         } catch (Deadline.ExceededException over) {
@@ -91,6 +92,32 @@ public record HistoryCheck(
         }
         found.accept(none);
         return none;
+    }
+
+    private Judgment judge(CheckInput input, Workers workers, Deadline deadline, long memory) {
+        Budget budget = budget(memory);
+        boolean hasTransactions = IsolationChecker.supports(input.model());
+        boolean checksAllLevels = hasTransactions && checker.equals(CheckerChoice.AUTO);
+        IsolationLevel level = rules.levelFor(input, checksAllLevels);
+        if (checksAllLevels) {
+            // Only the strict level is decided partition by partition.
+            Budget own = level == IsolationLevel.STRICT_SERIALIZABLE ? budget : budget.withMemoryMaxBytes(memory);
+            IsolationResult found =
+                    new IsolationChecker(workers, deadline).check(input.history(), input.model(), level, own);
+            return new Judgment(found.result(), level, Optional.of(found), Optional.empty());
+        } else if (level != IsolationLevel.STRICT_SERIALIZABLE && level != IsolationLevel.SERIALIZABLE) {
+            throw new BadInputException(input.file() + ": " + level.word() + " can be checked only "
+                    + (hasTransactions
+                            ? "without --checker"
+                            : "for list-append and rw-register, not for a "
+                                    + input.model().name()));
+        }
+        LinearizabilityChecker chosen = CheckerChoice.named(checker, workers, deadline, knossos(deadline));
+        CheckResult result = chosen.check(input.history(), input.model(), budget);
+        if (level == IsolationLevel.SERIALIZABLE && !result.isLinearizable()) {
+            result = chosen.check(input.history().withoutRealTime(), input.model(), budget);
+        }
+        return new Judgment(result, level, Optional.empty(), Optional.empty());
     }
 
     /** Each of the workers is busy with a partition of its own, and they share the memory. */

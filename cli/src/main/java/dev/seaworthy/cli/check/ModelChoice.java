@@ -15,14 +15,14 @@ import java.util.Optional;
  * @param own the user's model, which takes precedence
  * @param initial the initial value, as EDN
  */
-record ModelChoice(Optional<String> name, Optional<Model<?>> own, Optional<String> initial) {
+record ModelChoice(Optional<String> name, Optional<Model<?>> own, Optional<String> initial, boolean forbidsOverdrafts) {
     static ModelChoice named(String name) {
-        return new ModelChoice(Optional.of(name), Optional.empty(), Optional.empty());
+        return new ModelChoice(Optional.of(name), Optional.empty(), Optional.empty(), false);
     }
 
     /** @throws IllegalArgumentException if it is not given, and the operations do not determine it */
     String nameFor(History history) {
-        return name.orElseGet(() -> ModelDetector.of(history));
+        return name.orElseGet(() -> ModelDetector.of(history, initial.isPresent()));
     }
 
     /**
@@ -32,6 +32,14 @@ record ModelChoice(Optional<String> name, Optional<Model<?>> own, Optional<Strin
      * @throws BadInputException if the initial value does not fit
      */
     Model<?> variant(String model, History history) {
+        Model<?> initialized = withInitialValue(model, history);
+        if (forbidsOverdrafts && !model.equals("bank")) {
+            throw new IllegalArgumentException("--no-overdraft is for a bank, not for a " + model);
+        }
+        return forbidsOverdrafts ? Models.withoutOverdrafts(initialized) : initialized;
+    }
+
+    private Model<?> withInitialValue(String model, History history) {
         Model<?> inferred = Models.named(model, history).orElseThrow();
         try {
             return initial.isEmpty()

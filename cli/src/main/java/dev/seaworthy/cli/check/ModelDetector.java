@@ -15,9 +15,9 @@ final class ModelDetector {
     /**
      * The name of the model; {@code cas-register} for operations of no model in particular.
      *
-     * @throws IllegalArgumentException if several models fit, and the history does not determine which
+     * @throws IllegalArgumentException if several models fit, or the reads do not fit a register
      */
-    static String of(History history) {
+    static String of(History history, boolean hasInitialValue) {
         boolean adds = false;
         for (Operation operation : history.operations()) {
             switch (operation.function()) {
@@ -33,7 +33,7 @@ final class ModelDetector {
                     return "mutex";
                 case "enqueue", "dequeue", "drain":
                     return "fifo-queue";
-                case "contains", "remove":
+                case "contains", "remove", "broadcast":
                     return "set";
                 case "add":
                     adds = true;
@@ -47,7 +47,33 @@ final class ModelDetector {
         }
         boolean readsParts = history.operations().stream()
                 .anyMatch(it -> it.function().equals("read") && hasPart(it.input(), MicroOperation.READ));
-        return readsParts ? transactions(history) : isVersioned(history) ? "versioned-register" : "cas-register";
+        if (readsParts || isVersioned(history)) {
+            return readsParts ? transactions(history) : "versioned-register";
+        } else if (!hasInitialValue) {
+            requireRegister(history);
+        }
+        return "cas-register";
+    }
+
+    /** Many other objects have reads and writes, too. Their reads return collections that no operation has written. */
+    private static void requireRegister(History history) {
+        Operation collected = null;
+        for (Operation operation : history.operations()) {
+            Object written =
+                    operation.function().equals("cas") && operation.input() instanceof List<?> pair && pair.size() == 2
+                            ? pair.get(1)
+                            : operation.input();
+            if (!operation.function().equals("read") && written instanceof List) {
+                return;
+            } else if (collected == null && operation.function().equals("read") && operation.output() instanceof List) {
+                collected = operation;
+            }
+        }
+        if (collected != null) {
+            throw new IllegalArgumentException("operation " + collected.index()
+                    + " reads a collection, but none is written, so this does not look like a register;"
+                    + " choose the model with --model");
+        }
     }
 
     private static String transactions(History history) {

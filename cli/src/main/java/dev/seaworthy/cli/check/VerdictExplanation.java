@@ -2,7 +2,9 @@ package dev.seaworthy.cli.check;
 
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
+import dev.seaworthy.checker.Conflict;
 import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.consistency.ConsistencyChecker;
 import dev.seaworthy.checker.explain.Explainer;
@@ -43,15 +45,23 @@ public record VerdictExplanation(Optional<Explanation> explanation, List<String>
         if (result.verdict() != Verdict.NOT_LINEARIZABLE) {
             return NONE;
         }
+        boolean hasRealTime = verdict.judgment().level() == IsolationLevel.STRICT_SERIALIZABLE;
+        Conflict conflict = result.conflict().orElseThrow();
+        if (!hasRealTime
+                && verdict.judgment().isolation().isPresent()
+                && conflict.anomaly().isPresent()) {
+            return new VerdictExplanation(
+                    Optional.of(Explainer.explainAnomaly(input.history(), input.model(), conflict)), List.of());
+        }
         Budget budget = EXPLANATION.withMemoryMaxBytes(memoryMaxBytes);
         Explanation explanation;
         try {
-            History checked = verdict.isSerializability() ? input.history().withoutRealTime() : input.history();
+            History checked = hasRealTime ? input.history() : input.history().withoutRealTime();
             explanation = new Explainer(isOver).explain(checked, input.model(), result, budget);
         } catch (OutOfMemoryError tooLarge) {
             return new VerdictExplanation(Optional.empty(), List.of(TOO_LARGE));
         }
-        if (verdict.isSerializability()) {
+        if (!hasRealTime) {
             return new VerdictExplanation(Optional.of(explanation.forSerializability(input.history())), List.of());
         }
         // A search for a weaker guarantee would not get far in a history that needed the dependencies.

@@ -205,7 +205,7 @@ class CheckLimitsTest {
         buffered.flush();
         assertEquals(1, code);
         assertTrue(seen.get().startsWith("NOT LINEARIZABLE: 51 operations"), seen.get());
-        assertEquals(1, seen.get().lines().count(), seen.get());
+        assertEquals(2, seen.get().lines().count(), seen.get());
         assertTrue(out.toString().startsWith(seen.get()) && out.toString().contains("A stale read"), out::toString);
     }
 

@@ -53,7 +53,7 @@ class KnownHistoriesTest {
     /** The files are from the tests of elle-cli, whose checkers accept the garbage read of the registers. */
     @ParameterizedTest
     @CsvSource({
-        "paper-example, G2-item",
+        "paper-example, G-single",
         "list-append-gh-30, G2-item",
         "rw-register, garbage read",
         "counter, ",
@@ -61,19 +61,35 @@ class KnownHistoriesTest {
         "bank, "
     })
     void workloadsOfJepsenGetTheirVerdicts(String name, String anomaly) {
-        String folder = System.getProperty("seaworthy.workloads");
-        Assumptions.assumeTrue(folder != null, "skipped: -Dseaworthy.workloads names no folder of Jepsen's workloads");
-        JsonNode result = Shell.run(
-                        "check", "--json", Path.of(folder, name + ".edn").toString())
+        JsonNode result = Shell.run("check", "--json", workload(name))
                 .expect(anomaly == null ? 0 : 1)
                 .json();
         assertEquals(anomaly, result.at("/explanation/anomaly").textValue());
     }
 
+    /**
+     * The first has a cycle with one anti-dependency, and elle-cli's tests expect the second not to be serializable.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "paper-example, read-committed, snapshot-isolation",
+        "list-append-gh-30, snapshot-isolation, serializable"
+    })
+    void historiesOfElleHaveOneLevelButNotTheNext(String name, String level, String next) {
+        Shell.run("check", "--isolation", level, workload(name)).expect(0);
+        Shell.run("check", "--isolation", next, workload(name)).expect(1);
+    }
+
+    private static String workload(String name) {
+        String folder = System.getProperty("seaworthy.workloads");
+        Assumptions.assumeTrue(folder != null, "skipped: -Dseaworthy.workloads names no folder of Jepsen's workloads");
+        return Path.of(folder, name + ".edn").toString();
+    }
+
     private static void judge(Path file, String model, Verdict verdict) throws IOException {
         CheckInput input = CheckInput.read(
                 file,
-                new ModelChoice(Optional.empty(), Optional.empty(), Optional.empty()),
+                new ModelChoice(Optional.empty(), Optional.empty(), Optional.empty(), false),
                 Deadline.in(Optional.empty(), System::nanoTime));
         assertEquals(model, input.model().name());
         for (String name : ALWAYS_APPLY) {

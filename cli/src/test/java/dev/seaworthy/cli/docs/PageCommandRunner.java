@@ -75,8 +75,6 @@ final class PageCommandRunner implements AutoCloseable {
 
     /** What does not end with 0, and where the page says so. A sample may say so, too: {@link #expectedCode}. */
     static final Map<String, Integer> ENDS = Map.of(
-            "check --serializable skew.edn",
-            1,
             "explore --zoo 013 --elections 1 --late-syncs 1 -o found.json",
             1,
             "replay shrunk.json --zoo due-snapshot-forgotten",
