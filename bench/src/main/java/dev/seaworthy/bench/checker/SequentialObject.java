@@ -88,12 +88,22 @@ sealed interface SequentialObject {
         private static final Keyword APPEND = new Keyword("append");
 
         private final Map<Object, List<Object>> lists = new HashMap<>();
+
+        /** By value, the number of the commit that has appended it. */
+        private final Map<Object, Long> commits = new HashMap<>();
+
+        private final int lag;
         private int lostAt;
         private long written;
+        private long committed;
 
-        /** @param lostAt the index of the operation at which all lists are lost */
-        Lists(int lostAt) {
+        /**
+         * @param lostAt the index of the operation at which all lists are lost
+         * @param lag how many of the latest commits a snapshot lacks. Any give snapshot isolation, and no more
+         */
+        Lists(int lostAt, int lag) {
             this.lostAt = lostAt;
+            this.lag = lag;
         }
 
         @Override
@@ -112,16 +122,37 @@ sealed interface SequentialObject {
                 lists.clear();
                 lostAt = Integer.MAX_VALUE;
             }
-            List<Object> answer = new ArrayList<>();
-            for (Object each : (List<?>) operation.input()) {
-                List<?> part = (List<?>) each;
-                List<Object> list = lists.computeIfAbsent(part.get(1), key -> new ArrayList<>());
-                if (part.get(0).equals(APPEND)) {
-                    list.add(part.get(2));
-                }
-                answer.add(part.get(0).equals(APPEND) ? part : List.of(READ, part.get(1), List.copyOf(list)));
+            List<?> parts = (List<?>) operation.input();
+            if (parts.stream()
+                    .map(List.class::cast)
+                    .anyMatch(it ->
+                            it.get(0).equals(APPEND) && listOf(it).stream().anyMatch(this::isHidden))) {
+                return FAILS;
             }
+            List<Object> answer = new ArrayList<>();
+            for (Object each : parts) {
+                List<?> part = (List<?>) each;
+                if (part.get(0).equals(APPEND)) {
+                    listOf(part).add(part.get(2));
+                    commits.put(part.get(2), committed);
+                    answer.add(part);
+                } else {
+                    answer.add(List.of(
+                            READ,
+                            part.get(1),
+                            listOf(part).stream().filter(it -> !isHidden(it)).toList()));
+                }
+            }
+            committed++;
             return answer;
+        }
+
+        private List<Object> listOf(List<?> part) {
+            return lists.computeIfAbsent(part.get(1), key -> new ArrayList<>());
+        }
+
+        private boolean isHidden(Object value) {
+            return commits.get(value) >= committed - lag && commits.get(value) < committed;
         }
     }
 }
