@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -20,6 +19,8 @@ import net.jqwik.api.statistics.Statistics;
 
 /** Compares the check of each isolation level with its definition. */
 class IsolationDifferentialTest {
+    private static final List<IsolationLevel> LEVELS = List.of(IsolationLevel.values());
+
     @Property(tries = 300, seed = "8", shrinking = ShrinkingMode.OFF)
     void fewVerdictsAgreeWithTheDefinitions(@ForAll boolean hasLists, @ForAll long seed) {
         compare(hasLists, seed);
@@ -29,20 +30,20 @@ class IsolationDifferentialTest {
     @Property(tries = 12_000, seed = "9", shrinking = ShrinkingMode.OFF)
     void manyVerdictsAgreeWithTheDefinitions(@ForAll boolean hasLists, @ForAll long seed) {
         Statistics.collect(compare(hasLists, seed));
-        Statistics.coverage(cases -> IntStream.rangeClosed(0, IsolationLevel.values().length)
+        Statistics.coverage(cases -> IntStream.rangeClosed(0, LEVELS.size())
                 .forEach(held -> cases.check(held).percentage(p -> p > 0.5)));
     }
 
     /** Returns how many levels hold. */
     private static int compare(boolean hasLists, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        int kept = random.nextInt(-1, IsolationLevel.values().length - 1);
-        History history = new IsolationHistory(hasLists, kept < 0 ? null : IsolationLevel.values()[kept], 4, seed)
+        int kept = random.nextInt(-1, LEVELS.size() - 1);
+        History history = new IsolationHistory(hasLists, kept < 0 ? null : LEVELS.get(kept), 4, seed)
                 .run(random.nextInt(3, 8), 3, random.nextInt(2, 4), 10);
-        List<IsolationLevel> held = Stream.of(IsolationLevel.values())
+        List<IsolationLevel> held = LEVELS.stream()
                 .filter(it -> new IsolationDefinitions(it).holds(history))
                 .toList();
-        for (IsolationLevel level : IsolationLevel.values()) {
+        for (IsolationLevel level : LEVELS) {
             IsolationResult found = check(hasLists, history, level);
 
             Supplier<String> story = () -> level + " " + found + " " + history;
@@ -83,7 +84,7 @@ class IsolationDifferentialTest {
     @Property(tries = 24, seed = "10", shrinking = ShrinkingMode.OFF)
     void longHistoriesHaveTheLevelOfTheirStoreAndNotTheNext(
             @ForAll boolean hasLists, @ForAll @IntRange(max = 3) int kept, @ForAll long seed) {
-        IsolationLevel level = IsolationLevel.values()[kept];
+        IsolationLevel level = LEVELS.get(kept);
         History history = new IsolationHistory(hasLists, level, 10, seed).run(hasLists ? 5_000 : 20_000, 10, 8, 2);
 
         IsolationResult found = check(hasLists, history, level);
@@ -91,8 +92,6 @@ class IsolationDifferentialTest {
         assertTrue(found.holds(), () -> found.result().toString());
         assertEquals(
                 Verdict.NOT_LINEARIZABLE,
-                check(hasLists, history, IsolationLevel.values()[kept + 1])
-                        .result()
-                        .verdict());
+                check(hasLists, history, LEVELS.get(kept + 1)).result().verdict());
     }
 }

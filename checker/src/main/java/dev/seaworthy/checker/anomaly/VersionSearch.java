@@ -100,7 +100,7 @@ final class VersionSearch {
             for (RunNeighbors.Overlap pair = neighbors.nextOverlap(); pair != null; pair = neighbors.nextOverlap()) {
                 // The current order may have drifted, so the recorded times choose what is tried first.
                 boolean isReversed = timeOf(pair.before()) > timeOf(pair.after());
-                if (!(isReversed ? decide(pair.after(), pair.before()) : decide(pair.before(), pair.after()))) {
+                if (!decide(isReversed ? pair.after() : pair.before(), isReversed ? pair.before() : pair.after())) {
                     return null;
                 }
             }
@@ -124,7 +124,7 @@ final class VersionSearch {
     /** Returns false if the search has ended. */
     private boolean decide(Run before, Run after) {
         Conflict conflict = add(before, after);
-        conflict = conflict == null ? null : merge(conflict, add(after, before));
+        conflict = conflict == null ? null : merge(conflict, addOpposite(before, after));
         while (conflict != null && !conflict.decisions().isEmpty() && !isSpent()) {
             for (Decision decision : conflict.decisions()) {
                 decision.conflicts.add(conflict);
@@ -133,10 +133,14 @@ final class VersionSearch {
             byFirstEdge.remove(latest.firstEdge);
             order.remove(latest.firstEdge, latest.endEdge);
             latest.firstEdge = NONE;
-            conflict = merge(conflict, add(latest.after, latest.before));
+            conflict = merge(conflict, addOpposite(latest.before, latest.after));
         }
         refutation = conflict != null && conflict.decisions().isEmpty() ? conflict : null;
         return conflict == null && !isSpent();
+    }
+
+    private Conflict addOpposite(Run one, Run other) {
+        return add(other, one);
     }
 
     /** What rules out both orders of two runs, without the decision about them; null if the second conflict is. */
