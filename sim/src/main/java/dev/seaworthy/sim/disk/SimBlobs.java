@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /**
  * One machine's blobs. Writes are readable at once. Names and bytes become durable independently, once a requested sync
  * has covered them. A crash undoes unsynced changes fully or in part: each name keeps some of its first changes, and
- * each blob keeps some of its first unsynced bytes, which may be corrupted.
+ * each blob keeps some of its first unsynced bytes, which may be corrupted. If a rename survives, so does a sync that
+ * had returned before it.
  *
  * <p>No sync is complete when it returns: the simulated world completes it later, through {@link #syncThrough}. Syncs
  * thus take virtual time, while the code above believes it has waited.
@@ -42,7 +43,8 @@ public final class SimBlobs {
     private int readsBeforeShortage = -1;
     private long failedReads;
 
-    private record Step(long operation, String name, Blob blob) {}
+    /** @param syncedBytes those of the blob whose sync had returned before this step began */
+    private record Step(long operation, String name, Blob blob, int syncedBytes) {}
 
     private static final class Blob {
         private byte[] bytes = {};
@@ -198,6 +200,9 @@ public final class SimBlobs {
             int left = stepsOfName.get(step.name());
             if (left > 0) {
                 applyStep(step, durablyNamed);
+                if (step.blob() != null) {
+                    step.blob().durableBytes = Math.max(step.blob().durableBytes, step.syncedBytes());
+                }
                 stepsOfName.put(step.name(), left - 1);
             }
         }
@@ -242,7 +247,7 @@ public final class SimBlobs {
     }
 
     private void step(String name, Blob blob) {
-        Step step = new Step(++operations, name, blob);
+        Step step = new Step(++operations, name, blob, blob == null ? 0 : blob.askedBytes);
         applyStep(step, named);
         steps.add(step);
     }

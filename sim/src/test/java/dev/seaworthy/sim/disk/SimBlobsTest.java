@@ -48,6 +48,14 @@ class SimBlobsTest {
     }
 
     @Test
+    void aRenameThatSurvivesKeepsTheBytesThatWereSyncedBeforeIt() {
+        publish("a");
+        // The first choice keeps the rename, and the others would lose all bytes.
+        blobs.crash((bound, what) -> what == 0 ? 1 : 0);
+        assertArrayEquals(BYTES, blobs.open().read("a", 0, 4));
+    }
+
+    @Test
     void aDeletedBlobMayComeBack() {
         publish("a");
         blobs.syncThrough(blobs.operations());
