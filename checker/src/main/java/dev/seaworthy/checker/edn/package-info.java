@@ -39,7 +39,7 @@
  *       {@code #_} discards the next form, and metadata and tags such as {@code #jepsen.history.Op} are ignored. Only
  *       the fields above are kept, except by {@link dev.seaworthy.checker.edn.EdnHistoryReader#readWhole}. A
  *       {@code :process} such as {@code :nemesis} is not a client, and its events affect no verdict. A transaction
- *       needs no {@code :f}.
+ *       needs no {@code :f}. A file of transactions may also lack all processes, or all invocations.
  *   <li>The order of the events is their real-time order, as in Jepsen. {@code :time} is an additional field and is
  *       never compared, because clocks may go backwards, while the recorded order does not.
  *   <li>Jepsen's log: lines with {@code jepsen.util - PROCESS<TAB>:TYPE<TAB>:F<TAB>VALUE}, or {@code jepsen.util:} or
@@ -57,7 +57,7 @@
  * <p>The text is UTF-8 or UTF-16, and may be compressed with gzip.
  *
  * <p>Anything else is rejected with {@link dev.seaworthy.checker.HistoryFormatException}: bytes that are not text,
- * syntax errors, a completion without an invocation or for another function, two operations of one process under way at
- * once, and, if a model is given, an operation that the model does not know.
+ * syntax errors, any other completion without an invocation, or one for another function, two operations of one process
+ * under way at once, and, if a model is given, an operation that the model does not know.
  */
 package dev.seaworthy.checker.edn;

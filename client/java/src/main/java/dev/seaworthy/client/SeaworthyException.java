@@ -11,7 +11,7 @@ public final class SeaworthyException extends Exception {
         REFUSED,
         /** Certainly not executed: no member has answered in time, or there was no leader. */
         UNAVAILABLE,
-        /** May have been executed once, or may still be. Read the state before you repeat it. */
+        /** May have been executed once, or may still be. Repeat it only if that is harmless. */
         UNKNOWN
     }
 
