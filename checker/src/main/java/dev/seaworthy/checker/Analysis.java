@@ -2,6 +2,7 @@ package dev.seaworthy.checker;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** What a model has found out about one partition without a search. Not part of the supported API. */
@@ -17,8 +18,35 @@ public sealed interface Analysis {
 
     /** A model of transactions, which has isolation levels. */
     interface Transactional {
-        /** That of all registers; empty for lists. */
-        Optional<Object> initialValue();
+        /** Finds all anomalies of a whole history. The parameters are as in {@link Source}. */
+        Isolation analyzeIsolation(List<Operation> operations, Supplier<List<Operation>> failed);
+    }
+
+    /** The anomalies of transactions, and the search for an order at a level that allows them. */
+    interface Isolation {
+        /** Why some key was left out, so that no order can be searched for. */
+        Optional<String> skipped();
+
+        /** The most serious first. */
+        List<AnomalyCount> anomalies();
+
+        /** The most serious anomaly, if the level forbids it. */
+        Optional<Anomaly> violationOf(IsolationLevel level);
+
+        /**
+         * The transactions in the order of their commits, at a level that does not depend on real time. Empty if there
+         * is {@linkplain #violationOf none}, or if a limit was reached.
+         */
+        Optional<List<Operation>> findOrder(
+                IsolationLevel level, Model<?> model, long visitedMax, BooleanSupplier isOver);
+
+        /** The work of {@link #findOrder}. */
+        long visited();
+
+        /** What holds if there is no {@linkplain #violationOf violation}. */
+        static String conditionsOf(IsolationLevel level) {
+            return "the known dependencies have no anomaly that " + level.word() + " forbids";
+        }
     }
 
     /** A model whose changes commute, so that any operation of unknown outcome can make up for a wrong choice. */

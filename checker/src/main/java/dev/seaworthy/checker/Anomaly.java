@@ -1,6 +1,5 @@
 package dev.seaworthy.checker;
 
-import dev.seaworthy.checker.anomaly.AnomalyKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

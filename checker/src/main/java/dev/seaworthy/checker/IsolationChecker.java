@@ -1,6 +1,5 @@
 package dev.seaworthy.checker;
 
-import dev.seaworthy.checker.anomaly.IsolationAnalysis;
 import dev.seaworthy.checker.search.SearchLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,8 +67,7 @@ public final class IsolationChecker {
             return new IsolationResult(
                     level, strict != null ? strict : bySearch(history, model, level, budget, why), List.of(), false);
         }
-        IsolationAnalysis analysis =
-                new IsolationAnalysis(all.operations(), () -> failed(history, model), transactional.initialValue());
+        Analysis.Isolation analysis = transactional.analyzeIsolation(all.operations(), () -> failed(history, model));
         boolean isViolated = analysis.violationOf(level).isPresent();
         CheckResult result;
         if (strict != null && (strict.conflict().isPresent() || !isViolated)) {
@@ -95,7 +93,7 @@ public final class IsolationChecker {
     }
 
     private CheckResult byDependencies(
-            History history, Model<?> model, IsolationLevel level, IsolationAnalysis analysis, Budget budget) {
+            History history, Model<?> model, IsolationLevel level, Analysis.Isolation analysis, Budget budget) {
         Optional<List<Operation>> order = analysis.findOrder(level, model, budget.visitedMax(), isOver);
         if (order.isPresent()) {
             int[] indexes = order.get().stream().mapToInt(Operation::index).toArray();
@@ -122,7 +120,7 @@ public final class IsolationChecker {
                         AnalysisDecider.NAME,
                         analysis.visited(),
                         limit + " in the search for an order of the writes; these checks passed: "
-                                + IsolationAnalysis.conditionsOf(level));
+                                + Analysis.Isolation.conditionsOf(level));
     }
 
     /** A serial order proves the weaker levels, and its absence refutes the stronger ones. */

@@ -4,6 +4,7 @@ import static dev.seaworthy.checker.anomaly.Transactions.saw;
 import static dev.seaworthy.checker.anomaly.Words.value;
 
 import dev.seaworthy.checker.Analysis;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Dependency.Kind;
 import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.Keyword;

@@ -3,6 +3,7 @@ package dev.seaworthy.checker.anomaly;
 import static dev.seaworthy.checker.anomaly.Words.id;
 
 import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;

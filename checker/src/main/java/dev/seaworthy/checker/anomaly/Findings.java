@@ -2,6 +2,7 @@ package dev.seaworthy.checker.anomaly;
 
 import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.AnomalyCount;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.Operation;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package dev.seaworthy.checker.anomaly;
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Anomaly;
 import dev.seaworthy.checker.AnomalyCount;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Dependency;
 import dev.seaworthy.checker.Dependency.Kind;
 import dev.seaworthy.checker.IsolationLevel;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * <p>Cycles are searched level by level, from the weakest. Every cycle of the first level that has one is of that
  * level, so the weakest level that the dependencies violate is never missed.
  */
-public final class IsolationAnalysis {
+public final class IsolationAnalysis implements Analysis.Isolation {
     private final Transactions transactions;
     private final Inference inference;
     private final Findings findings;
@@ -66,17 +67,17 @@ public final class IsolationAnalysis {
         transactions.keys.forEach(inference::checkReads);
     }
 
-    /** Why some key was left out, so that no order can be searched for. */
+    @Override
     public Optional<String> skipped() {
         return Optional.ofNullable(transactions.ambiguity);
     }
 
-    /** The most serious first. */
+    @Override
     public List<AnomalyCount> anomalies() {
         return findings.all();
     }
 
-    /** The most serious anomaly, if the level forbids it. */
+    @Override
     public Optional<Anomaly> violationOf(IsolationLevel level) {
         return anomalies().stream()
                 .filter(it -> level.includes(it.violates()))
@@ -84,12 +85,7 @@ public final class IsolationAnalysis {
                 .findFirst();
     }
 
-    /** What holds if there is no {@linkplain #violationOf violation}. */
-    public static String conditionsOf(IsolationLevel level) {
-        return "the known dependencies have no anomaly that " + level.word() + " forbids";
-    }
-
-    /** The work of {@link #findOrder}. */
+    @Override
     public long visited() {
         return visited;
     }
@@ -198,10 +194,7 @@ public final class IsolationAnalysis {
         return new Dependency(before.transaction, after.transaction, kind, inference.reason(key, before, after, kind));
     }
 
-    /**
-     * The transactions in the order of their commits, at a level that does not depend on real time. Empty if there is
-     * {@linkplain #violationOf none}, or if a limit was reached.
-     */
+    @Override
     public Optional<List<Operation>> findOrder(
             IsolationLevel level, Model<?> model, long visitedMax, BooleanSupplier isOver) {
         if (violationOf(level).isPresent()) {

@@ -4,6 +4,7 @@ import static dev.seaworthy.checker.anomaly.Words.id;
 import static dev.seaworthy.checker.anomaly.Words.value;
 
 import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import java.util.ArrayDeque;

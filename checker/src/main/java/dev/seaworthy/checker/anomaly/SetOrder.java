@@ -5,6 +5,7 @@ import static dev.seaworthy.checker.anomaly.Words.value;
 
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Dependency;
 import dev.seaworthy.checker.Dependency.Kind;
 import dev.seaworthy.checker.Keyword;

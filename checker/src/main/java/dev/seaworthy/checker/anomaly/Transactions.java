@@ -3,6 +3,7 @@ package dev.seaworthy.checker.anomaly;
 import static dev.seaworthy.checker.anomaly.Words.id;
 import static dev.seaworthy.checker.anomaly.Words.value;
 
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Anomaly;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
-import dev.seaworthy.checker.anomaly.AnomalyKind;
 import dev.seaworthy.checker.anomaly.BalanceBounds;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -5,6 +5,7 @@ import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.anomaly.AppendOrder;
+import dev.seaworthy.checker.anomaly.IsolationAnalysis;
 import dev.seaworthy.checker.anomaly.MicroOperation;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,8 @@ import java.util.function.Supplier;
  */
 record ListAppend() implements KeyedModel<ValueMap>, Analysis.Source, Analysis.Transactional {
     @Override
-    public Optional<Object> initialValue() {
-        return Optional.empty();
+    public Analysis.Isolation analyzeIsolation(List<Operation> operations, Supplier<List<Operation>> failed) {
+        return new IsolationAnalysis(operations, failed, Optional.empty());
     }
 
     @Override

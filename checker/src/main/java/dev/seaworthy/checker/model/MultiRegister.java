@@ -4,6 +4,7 @@ import dev.seaworthy.checker.Analysis;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
+import dev.seaworthy.checker.anomaly.IsolationAnalysis;
 import dev.seaworthy.checker.anomaly.MicroOperation;
 import dev.seaworthy.checker.anomaly.VersionOrder;
 import java.util.LinkedHashSet;
@@ -66,8 +67,8 @@ final class MultiRegister implements KeyedModel<ValueMap>, Analysis.Source, Anal
     }
 
     @Override
-    public Optional<Object> initialValue() {
-        return Optional.of(initial);
+    public Analysis.Isolation analyzeIsolation(List<Operation> operations, Supplier<List<Operation>> failed) {
+        return new IsolationAnalysis(operations, failed, Optional.of(initial));
     }
 
     @Override

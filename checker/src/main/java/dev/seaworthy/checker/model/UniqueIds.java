@@ -1,9 +1,9 @@
 package dev.seaworthy.checker.model;
 
 import dev.seaworthy.checker.Analysis;
+import dev.seaworthy.checker.AnomalyKind;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.Operation;
-import dev.seaworthy.checker.anomaly.AnomalyKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

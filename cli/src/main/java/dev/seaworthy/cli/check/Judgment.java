@@ -5,7 +5,6 @@ import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.IsolationLevel;
 import dev.seaworthy.checker.IsolationResult;
 import dev.seaworthy.checker.Verdict;
-import dev.seaworthy.checker.anomaly.IsolationAnalysis;
 import dev.seaworthy.checker.explain.HtmlPage;
 import java.util.Optional;
 
@@ -45,7 +44,7 @@ record Judgment(
         } else if (isolation.isEmpty()) {
             return Analysis.passedConditions(input.history().withoutRealTime(), input.model());
         }
-        return isolation.filter(IsolationResult::isComplete).map(it -> IsolationAnalysis.conditionsOf(level));
+        return isolation.filter(IsolationResult::isComplete).map(it -> Analysis.Isolation.conditionsOf(level));
     }
 
     boolean passes() {

@@ -1,14 +1,10 @@
-package dev.seaworthy.checker.anomaly;
+package dev.seaworthy.checker;
 
 import static dev.seaworthy.checker.IsolationLevel.READ_COMMITTED;
 import static dev.seaworthy.checker.IsolationLevel.SERIALIZABLE;
 import static dev.seaworthy.checker.IsolationLevel.SNAPSHOT_ISOLATION;
 import static dev.seaworthy.checker.IsolationLevel.STRICT_SERIALIZABLE;
 
-import dev.seaworthy.checker.Anomaly;
-import dev.seaworthy.checker.Dependency;
-import dev.seaworthy.checker.IsolationLevel;
-import dev.seaworthy.checker.Operation;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,15 +48,15 @@ public enum AnomalyKind {
     DUPLICATE_ID("duplicate id", "Two operations have received the same id.");
 
     /** Ends the name of a cycle that needs the order of a session. */
-    static final String PROCESS = "-process";
+    public static final String PROCESS = "-process";
 
     /** Ends the name of a cycle that needs real time. */
-    static final String REALTIME = "-realtime";
+    public static final String REALTIME = "-realtime";
 
-    final String word;
+    public final String word;
 
     /** The weakest level that forbids it; null if that varies. */
-    final IsolationLevel violates;
+    public final IsolationLevel violates;
 
     private final String meaning;
 
@@ -80,7 +76,7 @@ public enum AnomalyKind {
     }
 
     /** See {@link Anomaly#meaning}. */
-    public static Optional<String> meaningOf(String name) {
+    static Optional<String> meaningOf(String name) {
         for (AnomalyKind kind : values()) {
             if (name.equals(kind.word)) {
                 return Optional.of(kind.meaning);
@@ -94,7 +90,7 @@ public enum AnomalyKind {
     }
 
     /** The kind of a cycle with these dependencies. */
-    static AnomalyKind ofCycle(List<Dependency.Kind> kinds) {
+    public static AnomalyKind ofCycle(List<Dependency.Kind> kinds) {
         int antiDependencies = 0;
         boolean adjacent = false;
         for (int i = 0; i < kinds.size(); i++) {
