@@ -81,6 +81,7 @@
         <!-- The one that JaCoCo brings. -->
         <asm.version>9.11.1</asm.version>
         <bytebuddy.version>1.18.17</bytebuddy.version>
+        <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
         <spotbugs.version>4.10.5</spotbugs.version>
         <rocksdb.version>11.8.1</rocksdb.version>
         <kotlin.version>2.2.21</kotlin.version>
@@ -359,6 +360,13 @@
             <groupId>net.jqwik</groupId>
             <artifactId>jqwik</artifactId>
             <scope>test</scope>
+        </dependency>
+        <!-- ApiStatus.Internal, which IDEs read from the class files. Users need no jar for it. -->
+        <dependency>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+            <version>${jetbrains-annotations.version}</version>
+            <scope>provided</scope>
         </dependency>
         <!-- javac warns if it cannot find the annotations of gRPC's classes. Users do not get them. -->
         <dependency>

@@ -19,6 +19,13 @@
     </properties>
 
     <dependencies>
+        <!-- The zoo compiles patched sources at run time, and those import it. -->
+        <dependency>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+            <version>${jetbrains-annotations.version}</version>
+            <scope>compile</scope>
+        </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-engine</artifactId>

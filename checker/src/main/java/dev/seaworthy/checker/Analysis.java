@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What a model has found out about one partition without a search. Not part of the supported API. */
+@ApiStatus.Internal
 public sealed interface Analysis {
     /** A model with an algorithm of its own. */
     interface Source {

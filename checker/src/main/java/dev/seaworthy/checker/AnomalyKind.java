@@ -7,8 +7,10 @@ import static dev.seaworthy.checker.IsolationLevel.STRICT_SERIALIZABLE;
 
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The names of all anomalies, with their meanings. */
+@ApiStatus.Internal
 public enum AnomalyKind {
     INTERNAL("internal inconsistency", READ_COMMITTED, "A transaction did not see its own writes."),
     GARBAGE_READ("garbage read", READ_COMMITTED, "A read returned a value that no operation wrote."),

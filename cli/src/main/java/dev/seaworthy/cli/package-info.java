@@ -13,4 +13,7 @@
  * progress and errors to standard error. {@link dev.seaworthy.cli.common.ExitCode} lists the exit codes, and the footer
  * of a subcommand says what they mean for it.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli;
+
+import org.jetbrains.annotations.ApiStatus;

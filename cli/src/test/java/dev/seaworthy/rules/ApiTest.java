@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.bytecode.ClassFile;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class ApiTest {
     private static final Path FOLDER = Project.root().resolve("build/api");
+    private static final String INTERNAL = "@ApiStatus.Internal";
 
     @Test
     void programsWrittenForEveryReleaseStillWork() throws IOException {
@@ -56,6 +58,48 @@ class ApiTest {
     @Test
     void everyReleasedTypeIsEitherListedOrDeprecated() throws IOException {
         assertEquals(List.of(), misclassified());
+    }
+
+    /** A package without supported or deprecated types is marked as a whole, and its types are not. */
+    @Test
+    void exactlyTheInternalTypesAreMarked() throws IOException {
+        Set<String> kept = listedOrReleased();
+        Set<String> keptPackages = kept.stream().map(ApiTest::packageOf).collect(Collectors.toSet());
+        List<String> wrong = new ArrayList<>();
+        for (String module : Project.modules().keySet()) {
+            Path sources = Project.modules().get(module).resolve("src/main/java");
+            for (Path file : Project.sources(module, "src/main/java")) {
+                String name =
+                        sources.relativize(file).toString().replace(".java", "").replace(File.separator, ".");
+                List<String> lines = Files.readAllLines(file);
+                boolean isPublic = lines.stream().anyMatch(line -> line.startsWith("public "));
+                boolean needsMark = keptPackages.contains(packageOf(name))
+                        ? isPublic && !kept.contains(name)
+                        : name.endsWith(".package-info");
+                if (lines.contains(INTERNAL) != needsMark) {
+                    wrong.add((needsMark ? "add " + INTERNAL + " to " : "remove " + INTERNAL + " from ") + name);
+                }
+            }
+        }
+        assertEquals(List.of(), wrong);
+    }
+
+    @Test
+    void overviewOfTheJavadocLinksOnlyToSupportedTypes() throws IOException {
+        List<String> linked = Pattern.compile("\\{@link ([\\w.]+)")
+                .matcher(Files.readString(FOLDER.resolve("overview.html")))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        Set<String> listed = listed();
+
+        assertFalse(linked.isEmpty());
+        assertEquals(
+                List.of(), linked.stream().filter(it -> !listed.contains(it)).toList());
+    }
+
+    private static String packageOf(String name) {
+        return name.substring(0, name.lastIndexOf('.'));
     }
 
     private static List<String> misclassified() throws IOException {

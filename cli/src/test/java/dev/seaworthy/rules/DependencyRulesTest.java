@@ -185,7 +185,9 @@ class DependencyRulesTest {
                         "java.util.zip",
                         "java.nio",
                         "java.nio.charset",
-                        "java.math")
+                        "java.math",
+                        // Only in class files, for ApiStatus.Internal.
+                        "org.jetbrains.annotations")
                 .because("the core is plain data plus functions: no I/O, no threads, no clock, no logger")
                 .check(Project.classes());
     }

@@ -40,4 +40,7 @@
  * <p>Start reading at {@link dev.seaworthy.kv.KvStateMachine}. {@link dev.seaworthy.kv.KvCodec} describes the binary
  * format.
  */
+@ApiStatus.Internal
 package dev.seaworthy.kv;
+
+import org.jetbrains.annotations.ApiStatus;

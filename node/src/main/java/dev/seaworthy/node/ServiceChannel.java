@@ -8,6 +8,7 @@ import dev.seaworthy.node.transport.JoinHandler;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * Connects other threads to a {@link ReplicaService} that a node runs on its replica's thread. Give it to
  * {@link RaftNodeBuilder#service}; it serves one node. Thread-safe.
  */
+@ApiStatus.Internal
 public final class ServiceChannel {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceChannel.class);
 

@@ -5,8 +5,10 @@ import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Stacks;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Lets a debugger stop at one event of a run, by its number in the timeline. Not thread safe. */
+@ApiStatus.Internal
 public final class Breakpoint implements RunSink {
     private static final int CLASSES_MAX = 8;
 

@@ -3,6 +3,7 @@ package dev.seaworthy.sim;
 import dev.seaworthy.sim.event.RunEnded;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The result of one run.
@@ -21,6 +22,7 @@ import java.util.SortedMap;
  * @param cases for each check with exemptions, the number of cases that it has judged, under its name, and of those
  *     that it has excused, under {@code name: excuse}
  */
+@ApiStatus.Internal
 public record RunResult(
         long seed,
         String hash,

@@ -2,6 +2,7 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.sim.event.RunEvent;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Receives the events of a run, in the order in which they happen, on the run's thread. Listening changes neither the
@@ -10,6 +11,7 @@ import dev.seaworthy.sim.event.RunEvent;
  * <p>Shared by simulators in different class loaders: its signatures use only types of the JDK and the checker, and
  * events.
  */
+@ApiStatus.Internal
 public interface RunSink {
     /** @param atNanos virtual time */
     void event(long atNanos, RunEvent event);

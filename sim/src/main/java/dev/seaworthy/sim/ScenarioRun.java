@@ -16,6 +16,7 @@ import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One run of a scenario, with members or with hosts: processes, clients, network, disks and faults in virtual time,
@@ -24,6 +25,7 @@ import java.util.function.LongConsumer;
  * <p>Deterministic: the same scenario gives the same events, the same hash and the same result, on every JVM. Not
  * thread safe.
  */
+@ApiStatus.Internal
 public final class ScenarioRun {
     /** A run with more events than this is considered unable to come to rest. */
     private static final long EVENTS_MAX = 2_000_000;

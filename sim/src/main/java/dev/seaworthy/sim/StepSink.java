@@ -1,9 +1,12 @@
 package dev.seaworthy.sim;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * Receives every step of a run after it has been taken: a frame, timer, sync, request or fault from the queue, with all
  * that it caused. Called by the thread that runs the simulation.
  */
+@ApiStatus.Internal
 public interface StepSink {
     /**
      * A step has been taken.

@@ -13,11 +13,13 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The exclusive lock on a data directory: an operating system lock on a file, released when the process ends. Not part
  * of the supported API. Thread-safe.
  */
+@ApiStatus.Internal
 public final class DirectoryLock implements AutoCloseable {
     public static final String FILE = "lock";
 

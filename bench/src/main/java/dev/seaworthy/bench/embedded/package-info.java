@@ -4,4 +4,7 @@
  * commands; each runs a {@link dev.seaworthy.bench.embedded.HostAgent}, which proposes puts in the groups that it
  * leads. No client protocol is involved, so the engines alone are compared.
  */
+@ApiStatus.Internal
 package dev.seaworthy.bench.embedded;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -7,4 +7,7 @@
  * {@link dev.seaworthy.bench.machine.ResourceUsage}s of the processes and of the machine show the cost, and how much
  * other work there was.
  */
+@ApiStatus.Internal
 package dev.seaworthy.bench.node;
+
+import org.jetbrains.annotations.ApiStatus;

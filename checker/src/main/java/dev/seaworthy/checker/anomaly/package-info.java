@@ -14,4 +14,7 @@
  * and of Kingsbury and Alvaro (Elle, VLDB 2020). No order that is found here is trusted: the checker replays it on the
  * model. Not part of the supported API.
  */
+@ApiStatus.Internal
 package dev.seaworthy.checker.anomaly;
+
+import org.jetbrains.annotations.ApiStatus;

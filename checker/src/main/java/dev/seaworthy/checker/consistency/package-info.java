@@ -7,4 +7,7 @@
  * order of each key's values ({@code Sessions}, {@code ValueOrder}), provided that the values identify the writes. If
  * they do not, the answer is UNKNOWN, never a guess.
  */
+@ApiStatus.Internal
 package dev.seaworthy.checker.consistency;
+
+import org.jetbrains.annotations.ApiStatus;

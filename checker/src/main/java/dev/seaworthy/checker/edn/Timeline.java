@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The recorded times and the faults of a file. Events are identified by their position, which is also the time of
  * operations. Filled by {@link EdnHistoryReader}; not thread-safe.
  */
+@ApiStatus.Internal
 public final class Timeline {
     private static final long NONE = Long.MIN_VALUE;
 

@@ -24,4 +24,7 @@
  * <p>This package is exempt from the rule that every run must give the same result: a verdict may become UNKNOWN on a
  * slow machine.
  */
+@ApiStatus.Internal
 package dev.seaworthy.checker.knossos;
+
+import org.jetbrains.annotations.ApiStatus;

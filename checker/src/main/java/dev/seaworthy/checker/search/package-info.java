@@ -10,4 +10,7 @@
  * {@link dev.seaworthy.checker.search.WindowRefutation}, which proves that a few operations contradict each other in
  * any state.
  */
+@ApiStatus.Internal
 package dev.seaworthy.checker.search;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -41,4 +41,7 @@
  * <p>All other answers are certain: an order found can be replayed, and a contradiction holds for the operations it
  * names, whatever else happened.
  */
+@ApiStatus.Internal
 package dev.seaworthy.checker.zones;
+
+import org.jetbrains.annotations.ApiStatus;

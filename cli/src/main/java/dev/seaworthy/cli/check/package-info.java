@@ -3,4 +3,7 @@
  * limits of time and memory; {@link dev.seaworthy.cli.check.CheckReport} formats the verdict for humans and for
  * programs.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli.check;
+
+import org.jetbrains.annotations.ApiStatus;

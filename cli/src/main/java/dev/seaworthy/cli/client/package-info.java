@@ -3,4 +3,7 @@
  * leadership, status, backups and imports. They speak etcd's protocol through {@link dev.seaworthy.service.KvClient},
  * and find the cluster by {@link dev.seaworthy.cli.common.ClientOptions}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli.client;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -14,4 +14,7 @@
  * {@link dev.seaworthy.cli.disk.LevelDbBackingStore} is one disk, {@link dev.seaworthy.cli.disk.CrashImage} what a
  * power failure leaves of its last log file.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli.disk;
+
+import org.jetbrains.annotations.ApiStatus;

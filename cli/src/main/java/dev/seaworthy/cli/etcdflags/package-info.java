@@ -3,4 +3,7 @@
  * {@link dev.seaworthy.cli.etcdflags.FlagTable} says which are translated, ignored or rejected, and
  * {@link dev.seaworthy.cli.etcdflags.EtcdFlags} holds those that are set. Nothing here opens a port or changes a file.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli.etcdflags;
+
+import org.jetbrains.annotations.ApiStatus;

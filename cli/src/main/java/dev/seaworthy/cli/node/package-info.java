@@ -6,4 +6,7 @@
  * <p>{@link dev.seaworthy.cli.node.NodeConfigFile} is a node's configuration file with its environment;
  * {@link dev.seaworthy.cli.node.LocalCluster} starts nodes as processes, for tests and other commands, too.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli.node;
+
+import org.jetbrains.annotations.ApiStatus;

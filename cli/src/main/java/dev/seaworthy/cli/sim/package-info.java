@@ -4,4 +4,7 @@
  * ({@link dev.seaworthy.cli.sim.ShrinkCommand}), every schedule of a small cluster
  * ({@link dev.seaworthy.cli.sim.ExploreCommand}), and what a run consists of.
  */
+@ApiStatus.Internal
 package dev.seaworthy.cli.sim;
+
+import org.jetbrains.annotations.ApiStatus;

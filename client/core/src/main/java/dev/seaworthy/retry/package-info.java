@@ -7,4 +7,7 @@
  * lock. {@link dev.seaworthy.retry.TokenCache} decides when to log in, and {@link dev.seaworthy.retry.FailureKind}
  * which failures are retried.
  */
+@ApiStatus.Internal
 package dev.seaworthy.retry;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -26,11 +26,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Runs a {@link ClientCore} on a thread, which the loops of several groups may share, with the real clock and real
  * connections. Public for the service, not for applications. Thread-safe.
  */
+@ApiStatus.Internal
 public final class ClientLoop {
     /** The timeout of a request that may take any time. */
     public static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);

@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Determines whether a failed call was certainly not executed: because it never left this process, because the member
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Use one instance per call. Thread-safe.
  */
+@ApiStatus.Internal
 public final class ExecutionTracker {
     /** Set by a member that refuses a request and certainly has not executed it and never will. */
     public static final Metadata.Key<String> NOT_EXECUTED =

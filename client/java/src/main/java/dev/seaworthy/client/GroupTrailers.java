@@ -2,8 +2,10 @@ package dev.seaworthy.client;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The trailers of a failed call at a host of many groups. Public for the service, not for applications. */
+@ApiStatus.Internal
 public final class GroupTrailers {
     /** The node id of the host that answers. */
     public static final Metadata.Key<String> NODE = Metadata.Key.of("seaworthy-node", Metadata.ASCII_STRING_MARSHALLER);

@@ -4,11 +4,13 @@ import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Registers the providers that every channel of gRPC needs. Several of gRPC's jars list theirs in files of the same
  * name, of which a fat jar by default keeps only one. Thread-safe. Internal: not part of the supported API.
  */
+@ApiStatus.Internal
 public final class GrpcProviders {
     private GrpcProviders() {}
 

@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Diagnoses modules of gRPC with different versions, which Maven chooses if another library needs an older gRPC. Some
  * mixtures work, so none is refused. Thread-safe. Internal: not part of the supported API.
  */
+@ApiStatus.Internal
 public final class GrpcVersions {
     private record Jar(String artifact, String someClass) {}
 

@@ -18,11 +18,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The channels to the hosts of a cluster, which follow a {@link HostAddressBook} from the first request on. Public for
  * the service, not for applications. Thread-safe.
  */
+@ApiStatus.Internal
 public final class HostChannels {
     private static final long REFRESH_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The client with which a server calls itself. Public for the service, not for applications. Thread-safe. */
+@ApiStatus.Internal
 public final class InProcessClient {
     private final ClientRuntime runtime;
     private final Duration timeout;

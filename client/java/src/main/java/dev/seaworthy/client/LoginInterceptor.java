@@ -24,11 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Puts a token into every call of a client, and logs in when its {@link TokenCache} says so. A call whose token is
  * refused fails and can be sent again. Thread-safe.
  */
+@ApiStatus.Internal
 public final class LoginInterceptor implements ClientInterceptor {
     /** The header with the token, as in etcd. */
     public static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The connection to one member, over which a {@link MemberProtocol} makes its calls. Public for the service, not for
  * applications. Thread-safe; futures are completed on threads that must not block.
  */
+@ApiStatus.Internal
 public final class MemberChannel {
     /** Longer than a member takes to say that an outcome is unknown. */
     private static final long CALL_SECONDS = 10;

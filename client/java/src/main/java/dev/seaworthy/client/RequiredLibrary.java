@@ -8,6 +8,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A library of which a framework may pin a version that is too old. Versions only explain a failure: an old one that
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param artifact {@code group:artifact} of a jar that states its version
  * @param bom {@code group:artifact} of the BOM that pins all its jars
  */
+@ApiStatus.Internal
 public record RequiredLibrary(String name, String artifact, String bom, String versionMin) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 

@@ -20,6 +20,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A gRPC call of the store: the payload that the core passes to {@link StoreAttempt}. Public for the service, not for
@@ -27,6 +28,7 @@ import java.util.function.Function;
  *
  * @param requiresLeader whether the call is to fail when its member has no leader, and may thus be partitioned
  */
+@ApiStatus.Internal
 public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requiresLeader, Receiver<R> receiver) {
     /** Takes what the member sends, on a thread that must not block. */
     public interface Receiver<R> {

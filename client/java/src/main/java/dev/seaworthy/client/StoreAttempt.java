@@ -10,8 +10,10 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
 
 /** One attempt at a call of the store, over gRPC. Public for the service, not for applications. Thread-safe. */
+@ApiStatus.Internal
 public final class StoreAttempt {
     /** A member that hangs neither accepts nor refuses a connection. The channel goes on connecting after this time. */
     private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -7,8 +7,10 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A gRPC call with one response, as a future. Public for the service, not for applications. */
+@ApiStatus.Internal
 public final class UnaryCall {
     private UnaryCall() {}
 

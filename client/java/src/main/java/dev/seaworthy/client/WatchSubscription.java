@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Connects a watch of the core with gRPC and with a listener. A member may send the next message only when the listener
  * has taken the last one, so a slow listener needs no buffer. Public for the service, not for applications.
  * Thread-safe.
  */
+@ApiStatus.Internal
 public final class WatchSubscription implements RequestListener {
     private final WatchCreateRequest create;
     private final Predicate<WatchResponse> listener;

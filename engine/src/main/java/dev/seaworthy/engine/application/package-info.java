@@ -7,4 +7,7 @@
  * leases, the leader turns the passing of time into log entries; as for watches, subscribers read a bounded history
  * that is the same on every member.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.application;
+
+import org.jetbrains.annotations.ApiStatus;

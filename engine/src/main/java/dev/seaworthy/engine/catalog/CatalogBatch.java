@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One entry of the catalog's log. A host has one batch in flight at a time, and the catalog executes it only if it is
@@ -15,6 +16,7 @@ import java.util.List;
  * @param boot the number of the host's process, which grows with every start
  * @param sequence the number of the batch in that process
  */
+@ApiStatus.Internal
 public record CatalogBatch(Member host, long boot, long sequence, List<CatalogCommand> commands) {
     /** The maximum number of commands in a batch, which then takes less than 64 KiB. */
     public static final int COMMANDS_MAX = 256;

@@ -5,8 +5,10 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A change of the catalog. Limits are part of the commands, so that all hosts apply the same ones. */
+@ApiStatus.Internal
 public sealed interface CatalogCommand
         permits CatalogCommand.Create,
                 CatalogCommand.Move,

@@ -19,8 +19,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The state machine of the catalog. Not thread safe, and not part of the supported API. */
+@ApiStatus.Internal
 public final class GroupCatalog implements StateMachine {
     /** The id of the group that replicates the catalog. */
     public static final long GROUP_ID = 0;

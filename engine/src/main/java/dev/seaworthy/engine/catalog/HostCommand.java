@@ -4,8 +4,10 @@ import dev.seaworthy.engine.core.Member;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A change of the {@link HostTable}. Release 0.5.0 does not know these commands. */
+@ApiStatus.Internal
 public sealed interface HostCommand extends CatalogCommand {
     @Override
     default long groupId() {

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Member;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a host says about itself. Immutable.
@@ -11,6 +12,7 @@ import java.io.IOException;
  * @param clientAddress empty until the host has registered, which is after it was added
  * @param zone the hosts that may fail together have the same one; empty if it has none
  */
+@ApiStatus.Internal
 public record HostRecord(Member host, String peerAddress, String clientAddress, String zone) {
     /** Whether the host itself has written it, so that its zone is known. */
     public boolean isRegistered() {

@@ -9,12 +9,14 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The part of the catalog about hosts: their addresses and zones, which are drained, and the plan that moves replicas.
  * A plan is stored as its goals, from which any leader of the catalog derives the next moves. Entries of removed hosts
  * stay, because the state machine does not know the hosts. Not thread safe.
  */
+@ApiStatus.Internal
 public final class HostTable {
     /**
      * A host that is to have no replicas.

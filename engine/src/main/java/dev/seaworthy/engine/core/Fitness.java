@@ -1,8 +1,10 @@
 package dev.seaworthy.engine.core;
 
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /** How well a replica could lead, best first. A value's position is its code. Not part of the supported API. */
+@ApiStatus.Internal
 public enum Fitness {
     /** No fault is known. */
     FIT,

@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.core;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * The bounds of a replica that few deployments need to tune. The simulator lowers them, so that short runs reach them.
  *
@@ -8,6 +10,7 @@ package dev.seaworthy.engine.core;
  *     slightly lagging followers of a future leader
  * @param appliedPerRunMax the maximum number of entries that one run of the replica applies
  */
+@ApiStatus.Internal
 public record InternalLimits(long trailingBytesMax, int recentEntries, int appliedPerRunMax) {
     /** 32 MiB of trailing entries, 1,024 recent entries, and as many per run. */
     public static final InternalLimits DEFAULT = new InternalLimits(32L << 20, 1024, 1024);

@@ -1,9 +1,12 @@
 package dev.seaworthy.engine.core;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * The events of a core that concern the choice of its leader. The rules of {@link RaftCore}'s events apply. Not
  * thread-safe, and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class LeadershipEvents {
     private final RaftCore core;
     private final CoreState state;

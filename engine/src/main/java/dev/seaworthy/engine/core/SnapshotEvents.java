@@ -1,6 +1,9 @@
 package dev.seaworthy.engine.core;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** Events of a core that are not part of the supported API. Called like those of the core itself. */
+@ApiStatus.Internal
 public record SnapshotEvents(RaftCore core) {
     /** Like {@link RaftCore#onSnapshotSaved}, but no entry up to {@code obsoleteIndex} stays as a trailing entry. */
     public void onSnapshotSaved(long nowNanos, SnapshotMeta snapshot, long obsoleteIndex) {

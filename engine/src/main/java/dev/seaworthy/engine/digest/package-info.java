@@ -14,4 +14,7 @@
  *
  * <p>Start with {@link dev.seaworthy.engine.digest.DigestChecker}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.digest;
+
+import org.jetbrains.annotations.ApiStatus;

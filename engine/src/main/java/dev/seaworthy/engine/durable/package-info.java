@@ -16,4 +16,7 @@
  *
  * <p>All decisions are made on the replica's thread. Jobs on other threads only call the database and the files.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.durable;
+
+import org.jetbrains.annotations.ApiStatus;

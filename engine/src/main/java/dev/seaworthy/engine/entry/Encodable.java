@@ -7,9 +7,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A value that writes itself to a data stream, and the encoding of fields that such streams lack. */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface Encodable {
     /** Writes the value. */
     void writeTo(DataOutputStream out) throws IOException;

@@ -9,4 +9,7 @@
  *
  * <p>All decisions are made on the replica's thread, including the one that a call has taken too long.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.evaluation;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -4,4 +4,7 @@
  *
  * <p>This package does no I/O and has no clock. Start reading at {@link dev.seaworthy.engine.formation.Formation}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.formation;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -8,11 +8,13 @@ import dev.seaworthy.engine.host.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Restores a leader's snapshot on a thread of the store, so that a large one holds up neither the replica's messages
  * nor other groups. The replica does not call the state machine in the meantime. Not part of the supported API.
  */
+@ApiStatus.Internal
 public record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader)
         implements StateMachine, IncrementalWork, DigestSource.Provider {
     /** For a state machine that only its replica uses. One that has a loader is returned as it is. */

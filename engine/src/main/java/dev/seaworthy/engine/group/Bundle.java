@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Everything that one host sends another at a time. It is the body of a {@link dev.seaworthy.engine.wire.ServiceFrame},
@@ -32,6 +33,7 @@ import java.util.List;
  * @param leaders how many groups the sender leads; {@link Integer#MAX_VALUE} while one of its databases hangs
  * @param acceptsLeaders false while the sender shuts down, or its disk is degraded
  */
+@ApiStatus.Internal
 public record Bundle(
         long receiverBoot, long sequence, int suspicions, int leaders, boolean acceptsLeaders, List<Item> items) {
     private static final short MAGIC = 'G' << 8 | 1;

@@ -3,9 +3,11 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.core.Member;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Sends items to other hosts. It may lose any of them. Not part of the supported API. */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface BundleTransport {
     /** Makes the next frame for one process of another host. Called on the host's thread, as late as possible. */
     @FunctionalInterface

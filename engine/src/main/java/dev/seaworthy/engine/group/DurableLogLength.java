@@ -2,11 +2,13 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How much log a replica with a database keeps behind its snapshot. A checkpoint costs far more than entries, so the
  * log should outlast the restart of another host. Not part of the supported API.
  */
+@ApiStatus.Internal
 public record DurableLogLength(int entries, long bytes) {
     /** That of a member, and of a host with few groups. */
     public static final DurableLogLength FULL = new DurableLogLength(250_000, 256L << 20);

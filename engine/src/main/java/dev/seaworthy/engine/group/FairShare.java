@@ -1,10 +1,13 @@
 package dev.seaworthy.engine.group;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * Divides memory among groups by a dynamic threshold (Choudhury and Hahne, 1998): a group may take more only while it
  * holds less than is still free. One group thus gets about half, and any number of greedy groups leave as much free as
  * each of them holds, so that a modest group is not refused. Not thread safe, and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class FairShare {
     /** About what a pending request takes beyond its payload, in bytes. */
     public static final int REQUEST_OVERHEAD_BYTES = 256;

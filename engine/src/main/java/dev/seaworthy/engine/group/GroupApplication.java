@@ -6,8 +6,10 @@ import dev.seaworthy.engine.host.StateMachine;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What one replica runs. Called on the host's thread. Not part of the supported API. */
+@ApiStatus.Internal
 public interface GroupApplication {
     /** Opens the applications of a host. Called on the host's thread. */
     interface Factory {

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The loop around all replicas of one process, the same in production and simulation.
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * <p>Not thread safe: all calls must come from one thread, on which every port and listener is called. Not part of the
  * supported API.
  */
+@ApiStatus.Internal
 public final class GroupHost {
     private final HostContext host;
     private final GroupCatalog catalog;

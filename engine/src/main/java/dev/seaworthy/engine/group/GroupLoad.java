@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.group;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * The recent work and the size of one replica. Immutable, and not part of the supported API.
  *
@@ -7,4 +9,5 @@ package dev.seaworthy.engine.group;
  * @param queriesPerSecond the queries that it has answered
  * @param bytes its last snapshot and the entries that it has applied since
  */
+@ApiStatus.Internal
 public record GroupLoad(double commandsPerSecond, double queriesPerSecond, long bytes) {}

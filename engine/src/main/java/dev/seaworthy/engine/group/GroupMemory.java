@@ -1,8 +1,10 @@
 package dev.seaworthy.engine.group;
 
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The bytes that each group holds of a {@link FairShare}. Thread-safe. Internal: not part of the supported API. */
+@ApiStatus.Internal
 public final class GroupMemory {
     private final FairShare memory;
     private final TreeMap<Long, Long> heldBytes = new TreeMap<>();

@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What backups and restores need of a host. A listener is called once, possibly before the method returns. Not thread
  * safe, and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class GroupRecovery {
     private static final int READ_BYTES = 1 << 20;
     private static final int READ_ENTRIES_MAX = 4096;

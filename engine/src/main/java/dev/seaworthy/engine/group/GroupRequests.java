@@ -11,6 +11,7 @@ import dev.seaworthy.engine.host.TransferOutcome;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Passes requests to the replica of their group, within that group's share of the memory. The methods are those of
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
  * <p>A host without a running replica of an existing group refuses as {@link Reason#NOT_LEADER}. In place of the
  * leader, it names a host of the group. Not thread safe, and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class GroupRequests {
     private final HostContext host;
     private final GroupCatalog catalog;

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.condition.Divergence;
 import dev.seaworthy.engine.core.DiskCondition;
 import java.util.List;
 import java.util.SortedMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A host's status with the further facts that its health checks need. Immutable. Not part of the supported API.
@@ -18,6 +19,7 @@ import java.util.SortedMap;
  * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
  * @param incarnation that of the catalog's replica, which grows whenever the whole disk has lost acknowledged data
  */
+@ApiStatus.Internal
 public record HostHealth(
         HostStatus status,
         int opening,

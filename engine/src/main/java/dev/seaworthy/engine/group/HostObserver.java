@@ -8,8 +8,10 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Observes a host, for logs, listeners and oracles. Called on the host's thread. Not part of the supported API. */
+@ApiStatus.Internal
 public interface HostObserver {
     /** A replica is about to be opened. Returns the observer of its own events. */
     default ReplicaObserver onOpening(HostStorage.Stored stored) {

@@ -1,6 +1,9 @@
 package dev.seaworthy.engine.group;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** Rare situations of a host, which a simulation should reach. Not part of the supported API. */
+@ApiStatus.Internal
 public enum HostProbe {
     LEADER_GOES_QUIET,
     QUIET_LEADER_LOSES_QUORUM,

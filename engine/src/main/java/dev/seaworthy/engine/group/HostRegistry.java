@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Keeps this host's record in the catalog current, and says what the catalog knows about all hosts. Not part of the
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
  * <p>Release 0.5.0 halts at a {@link HostCommand}. The first one therefore waits until every host has announced that it
  * knows them, and until someone wants it: an upgrade alone can be rolled back.
  */
+@ApiStatus.Internal
 public final class HostRegistry {
     /**
      * One host of the cluster.

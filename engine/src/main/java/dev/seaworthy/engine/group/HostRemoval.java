@@ -12,8 +12,10 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Checks the removal of a host for what it would break. Used on the host's thread. Not part of the supported API. */
+@ApiStatus.Internal
 public final class HostRemoval {
     private static final int NAMED_GROUPS_MAX = 20;
 

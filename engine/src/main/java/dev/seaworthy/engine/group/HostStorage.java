@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The logs and snapshots of all replicas of a host. All methods and callbacks run on the host's thread, and none
  * blocks. Not part of the supported API.
  */
+@ApiStatus.Internal
 public interface HostStorage {
     /**
      * A replica as it was found or created.

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Places new groups, and computes and begins plans, by this host's copy of the catalog. The caller makes sure that this
  * is current. Not part of the supported API.
  */
+@ApiStatus.Internal
 public final class PlacementRequests {
     /** The work of a {@link Planner} in one run of the host, which takes a few milliseconds. */
     private static final long STEPS_PER_RUN = 200_000;

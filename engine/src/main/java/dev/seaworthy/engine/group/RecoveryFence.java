@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Member;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Keeps a surviving replica from forming a quorum with lost hosts while its group is recovered. Immutable, and not part
@@ -13,6 +14,7 @@ import java.util.List;
  * @param version the {@link GroupPlacement#version} that the recovery replaces; 0 for the catalog
  * @param lostHosts the hosts with which the replica exchanges no frames
  */
+@ApiStatus.Internal
 public record RecoveryFence(long version, List<Member> lostHosts) {
     private static final int HOST_BYTES = 2 * Long.BYTES;
 

@@ -6,11 +6,13 @@ import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.StorageResult;
 import java.nio.ByteBuffer;
 import java.util.function.ToLongFunction;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Observes what a host does to one replica. The runtime of a single replica does all this itself, so a
  * {@link dev.seaworthy.engine.host.ReplicaObserver} does not see it. Not part of the supported API.
  */
+@ApiStatus.Internal
 public interface TurnObserver {
     /** Ignores all events. */
     TurnObserver NONE = new TurnObserver() {};

@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What a replica offers to its {@link ReplicaExtension}s. Not thread safe, and not part of the supported API. */
+@ApiStatus.Internal
 public final class ExtensionHost {
 
     private final Replica replica;

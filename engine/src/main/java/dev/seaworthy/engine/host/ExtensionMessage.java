@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The types of messages between {@link ReplicaExtension}s. A type's position is its code, and the first byte of the
@@ -13,6 +14,7 @@ import java.util.List;
  * <p>Releases 0.3.0 and 0.4.0 count unknown codes as damaged frames. The types from {@link #LEVEL_REQUEST} on are
  * therefore sent as a {@link #VERSION_REPLY} whose round, 64 bits, is the negated code, which those releases ignore.
  */
+@ApiStatus.Internal
 public enum ExtensionMessage {
     /** The leader asks which version of the application a member supports. */
     VERSION_REQUEST,

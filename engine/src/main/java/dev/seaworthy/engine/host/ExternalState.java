@@ -4,11 +4,13 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An extension that keeps part of the state outside the {@link StateMachine} and its snapshots, and works on it in the
  * background. A replica has at most one. Not part of the supported API.
  */
+@ApiStatus.Internal
 public interface ExternalState extends ReplicaExtension {
     /** The external state of a replica whose state machine holds everything. */
     ExternalState NONE = host -> {};

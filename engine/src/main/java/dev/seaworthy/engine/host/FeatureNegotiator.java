@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Finds out which features of the protocol another replica has. Servers and hosts announce them as
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * <p>Release 0.4.0 sets two of the application's bits, whatever its application supports. A replica that has both is
  * therefore reported without them until it has answered. Not thread safe, and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class FeatureNegotiator implements ReplicaExtension {
     private static final int TAKEN_BY_0_4 = Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES;
 

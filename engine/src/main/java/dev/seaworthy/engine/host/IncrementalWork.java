@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.host;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * Implemented by a {@link StateMachine} that divides long work into steps, between which the replica sends heartbeats
  * and answers reads. Steps never change what queries, snapshots or digests show, so replicas need not agree on their
@@ -7,6 +9,7 @@ package dev.seaworthy.engine.host;
  *
  * <p>Not part of the supported API.
  */
+@ApiStatus.Internal
 public interface IncrementalWork {
     /** The work of a state machine that does everything in {@link StateMachine#apply}. */
     IncrementalWork NONE = new IncrementalWork() {};

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Finds a voter with a better, that is lower, election priority. A leader whose priority is not the best possible
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * <p>Priorities are totally ordered, so transfers form no cycle. Any message may be lost. Not thread safe, and not part
  * of the supported API.
  */
+@ApiStatus.Internal
 public final class PreferredLeaderSearch implements ReplicaExtension {
     private static final long OFFERS_MIN = 8;
 

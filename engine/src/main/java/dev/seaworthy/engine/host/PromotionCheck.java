@@ -1,8 +1,10 @@
 package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Member;
+import org.jetbrains.annotations.ApiStatus;
 
 /** An extension that a leader asks before a learner becomes a voter. Not part of the supported API. */
+@ApiStatus.Internal
 public interface PromotionCheck extends ReplicaExtension {
     /**
      * Whether the learner may vote, as far as this extension is concerned. Asked again in every run.

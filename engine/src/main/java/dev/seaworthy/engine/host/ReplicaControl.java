@@ -8,11 +8,13 @@ import dev.seaworthy.engine.core.LeadershipEvents;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a host of many groups needs of each replica, beyond its inputs. Not thread safe, and not part of the supported
  * API.
  */
+@ApiStatus.Internal
 public final class ReplicaControl {
     private final Replica replica;
     private final RaftCore core;

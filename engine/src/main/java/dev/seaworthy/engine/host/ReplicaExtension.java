@@ -5,11 +5,13 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Deterministic logic that runs inside a replica's loop, whatever runtime drives that. Called on the replica's thread.
  * Not part of the supported API.
  */
+@ApiStatus.Internal
 public interface ReplicaExtension {
     /** The first of these extensions that has this type. */
     static <T> Optional<T> find(List<ReplicaExtension> extensions, Class<T> type) {

@@ -2,12 +2,14 @@ package dev.seaworthy.engine.host;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A deterministic state machine that shares a replica's thread and peer transport, such as a server in front of the
  * replica. Its runtime calls {@link #start} after {@link Replica#start}, and from then on calls this object in place of
  * the replica's methods of the same names. Times are nanoseconds on the replica's clock.
  */
+@ApiStatus.Internal
 public interface ReplicaService {
     /** The extensions with which the runtime has to create the replica. */
     default List<ReplicaExtension> extensions() {

@@ -2,12 +2,14 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads the replica's snapshot and its database in small steps, so that damage is found while intact copies exist, and
  * not when they are needed. A damaged snapshot is written anew from the state in memory. Not thread safe, and not part
  * of the supported API.
  */
+@ApiStatus.Internal
 public final class Scrubber implements ReplicaExtension {
     private static final int STEP_BYTES = 1 << 20;
 

@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.host;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * The order and the timeouts of an orderly stop, for members and hosts. The caller performs each {@link #phase} until
  * it is done or its deadline has come, and then calls {@link #advance}.
@@ -7,6 +9,7 @@ package dev.seaworthy.engine.host;
  * <p>Leadership is given up last, because a transfer refuses proposals, and a former leader may never learn the
  * outcomes of its own. Uses no clock. Not thread safe, and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class ShutdownSequence {
     /** What the process does. One that lacks the subject of a phase is done with it at once. */
     public enum Phase {

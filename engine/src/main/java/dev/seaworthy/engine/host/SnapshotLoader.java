@@ -2,6 +2,7 @@ package dev.seaworthy.engine.host;
 
 import java.io.IOException;
 import java.io.InputStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Does the slow part of {@link StateMachine#restore} on another thread. Until the new state is in place, the replica
@@ -9,6 +10,7 @@ import java.io.InputStream;
  * supported API.
  */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface SnapshotLoader {
     /** The last step of a load. Runs at most once, on the replica's thread, while the snapshot is still open. */
     @FunctionalInterface

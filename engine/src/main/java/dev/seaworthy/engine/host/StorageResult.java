@@ -5,8 +5,10 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What its storage reports to a replica. Not part of the supported API. */
+@ApiStatus.Internal
 public sealed interface StorageResult extends Consumer<Replica> {
     /** See {@link Replica#persisted}. */
     record Persisted(long ioSeq) implements StorageResult {

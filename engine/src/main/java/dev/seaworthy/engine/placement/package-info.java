@@ -3,4 +3,7 @@
  * and the placements, and moves nothing itself. Start with {@link dev.seaworthy.engine.placement.Planner}. Not part of
  * the supported API.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.placement;
+
+import org.jetbrains.annotations.ApiStatus;

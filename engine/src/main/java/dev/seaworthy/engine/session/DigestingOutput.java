@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Digests the bytes written to it, regardless of how they are split into writes. Buffers one block. Not thread safe,
  * and not part of the supported API.
  */
+@ApiStatus.Internal
 public final class DigestingOutput extends OutputStream {
     private static final int BLOCK_BYTES = 4096;
 

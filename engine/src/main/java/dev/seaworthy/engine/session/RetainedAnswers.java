@@ -3,11 +3,13 @@ package dev.seaworthy.engine.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The answers that the sessions of a state machine keep at one moment. Immutable. Internal: not part of the supported
  * API.
  */
+@ApiStatus.Internal
 public final class RetainedAnswers {
     private final SortedTree<Long, Session> sessions;
     private final SessionLimits limits;

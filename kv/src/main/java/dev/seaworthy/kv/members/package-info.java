@@ -11,4 +11,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.kv.members.CompositeStateMachine}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.kv.members;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -7,4 +7,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.kv.watch.WatcherRegistry}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.kv.watch;
+
+import org.jetbrains.annotations.ApiStatus;

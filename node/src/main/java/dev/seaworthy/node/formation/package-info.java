@@ -3,4 +3,7 @@
  * Start reading at {@link dev.seaworthy.node.formation.ClusterFormation}.
  * {@link dev.seaworthy.node.formation.ClusterJoin} is the first start of a node that was added to a running cluster.
  */
+@ApiStatus.Internal
 package dev.seaworthy.node.formation;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -12,4 +12,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.node.runtime.NodeRuntime}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.node.runtime;
+
+import org.jetbrains.annotations.ApiStatus;

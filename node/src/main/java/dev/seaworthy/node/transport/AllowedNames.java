@@ -11,6 +11,7 @@ import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Limits members to some of the certificates of an authority. An empty list allows all. Not part of the supported API.
@@ -18,6 +19,7 @@ import javax.naming.ldap.Rdn;
  * @param commonNames one of these must be the common name of the certificate's subject
  * @param hosts the certificate must be valid for one of these host names or IP addresses
  */
+@ApiStatus.Internal
 public record AllowedNames(List<String> commonNames, List<String> hosts) {
     /** Allows every certificate. */
     public static final AllowedNames ANY = new AllowedNames(List.of(), List.of());

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * Runs a node on a user's {@link PeerTransport}, and refuses the same peers as the handshake on TCP does, except by
  * certificate. Not part of the supported API. Thread-safe.
  */
+@ApiStatus.Internal
 public final class CustomNetwork implements PeerNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(CustomNetwork.class);
     private static final long CLOSE_SECONDS = 5;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 // Failed writes and closes are reported by events of the channel.
 @SuppressWarnings("FutureReturnValueIgnored")
+@ApiStatus.Internal
 public final class FormationTransport implements AutoCloseable {
     /** The node id of a node that joins, for which the cluster checks the certificate. */
     public static final long UNKNOWN_NODE = 0;

@@ -3,9 +3,11 @@ package dev.seaworthy.node.transport;
 import dev.seaworthy.engine.core.Member;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Handles the nodes on the peer port that ask to join, or may have been removed. Internal to the node. */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface JoinHandler {
     /** Admits no node. */
     JoinHandler NONE = (address, diskId, certifiedNodeIds, reply) -> reply.accept(new JoinReply.Failed("not served"));

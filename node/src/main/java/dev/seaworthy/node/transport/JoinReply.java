@@ -1,6 +1,9 @@
 package dev.seaworthy.node.transport;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** The outcome of asking a member to admit a node without data. Internal to the node. Immutable. */
+@ApiStatus.Internal
 public sealed interface JoinReply {
     /** A committed configuration has the caller's disk, as a learner with this node id. */
     record Admitted(long clusterId, long nodeId) implements JoinReply {}

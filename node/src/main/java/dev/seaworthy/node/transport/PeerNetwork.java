@@ -5,8 +5,10 @@ import dev.seaworthy.engine.host.Transport;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Collection;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What a node needs of its network; {@link NettyTransport} describes the methods. Not part of the supported API. */
+@ApiStatus.Internal
 public interface PeerNetwork extends Transport, AutoCloseable {
     EventExecutor thread();
 

@@ -2,8 +2,10 @@ package dev.seaworthy.node.transport;
 
 import java.time.Instant;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Observes the traffic with other nodes, on the transport's thread. Not part of the supported API. */
+@ApiStatus.Internal
 public interface PeerObserver {
     /** Ignores all events. */
     PeerObserver NONE = new PeerObserver() {};

@@ -1,6 +1,7 @@
 package dev.seaworthy.node.transport;
 
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Further settings of the port for members. Not part of the supported API. Immutable.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param tlsOptional whether a node with certificates also accepts plaintext on any network, and connects in plaintext
  *     to a member with which TLS fails
  */
+@ApiStatus.Internal
 public record PeerPortOptions(List<HostPort> moreAddresses, AllowedNames allowedNames, boolean tlsOptional) {
     /** One address, any name, and no plaintext beside TLS. */
     public static final PeerPortOptions DEFAULT = new PeerPortOptions(List.of(), AllowedNames.ANY, false);

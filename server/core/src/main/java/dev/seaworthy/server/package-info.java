@@ -20,4 +20,7 @@
  * {@code ServerCore}, {@code api}, {@code port} and {@code watch} are for other modules. The package {@code group} is
  * the counterpart for a host of many groups.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server;
+
+import org.jetbrains.annotations.ApiStatus;

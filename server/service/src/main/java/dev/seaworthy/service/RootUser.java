@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * @param origin the name of the setting, for the log
  * @param password called only in a new cluster
  */
+@ApiStatus.Internal
 public record RootUser(String origin, Supplier<String> password) {
     private static final Logger LOG = LoggerFactory.getLogger(RootUser.class);
     private static final String PENDING = "root-pending";

@@ -20,8 +20,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Streams the snapshot of a running cluster, ours or etcd, into a file, in constant memory. */
+@ApiStatus.Internal
 public final class SnapshotDownload {
     private SnapshotDownload() {}
 

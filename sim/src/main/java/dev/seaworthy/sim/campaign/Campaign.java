@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Runs a range of seeds on several threads.
@@ -20,6 +21,7 @@ import java.util.function.LongSupplier;
  * {@link CrashViolation} and does not end the campaign. A campaign can run only once.
  */
 @OutsideTheWorld
+@ApiStatus.Internal
 public final class Campaign {
     /** The maximum number of findings in a result; further violations are only counted. */
     public static final int FINDINGS_MAX = 100;

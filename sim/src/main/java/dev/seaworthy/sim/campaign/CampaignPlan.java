@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.campaign;
 
 import dev.seaworthy.sim.scenario.Portfolio;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Which seeds to run, and how.
@@ -12,6 +13,7 @@ import dev.seaworthy.sim.scenario.Portfolio;
  * @param wallNanosMax after how long no further seed is started, in nanoseconds of the campaign's clock;
  *     {@link #NO_END} for no limit
  */
+@ApiStatus.Internal
 public record CampaignPlan(long fromSeed, long toSeed, Portfolio portfolio, int jobs, long wallNanosMax) {
     /** No time limit. */
     public static final long NO_END = Long.MAX_VALUE;

@@ -1,6 +1,9 @@
 package dev.seaworthy.sim.campaign;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** Receives the progress of a campaign after every seed. Calls never overlap. */
+@ApiStatus.Internal
 public interface CampaignProgress {
     /** Ignores all progress. */
     CampaignProgress NONE = (seeds, events, violations) -> {};

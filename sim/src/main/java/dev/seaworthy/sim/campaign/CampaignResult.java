@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The result of a campaign.
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param wallNanos how long the campaign took
  * @param busyNanos the total busy time of its threads
  */
+@ApiStatus.Internal
 public record CampaignResult(Totals totals, long violations, List<Finding> findings, long wallNanos, long busyNanos) {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int HALF_HASH_DIGITS = 16;

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Reports a run that ended with an exception or a failed assertion as a violation. */
+@ApiStatus.Internal
 public final class CrashViolation {
     /** The property that every run satisfies unless it throws. */
     public static final String PROPERTY = "Crash";

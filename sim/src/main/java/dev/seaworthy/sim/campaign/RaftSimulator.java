@@ -12,8 +12,10 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ServiceScenarios;
 import dev.seaworthy.sim.scenario.Variation;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The simulator of this module, running the engine that this class is linked against. */
+@ApiStatus.Internal
 public final class RaftSimulator implements Simulator {
     /**
      * Of so many consecutive seeds of the default mixture, three have hosts, every fifth is a canary run, and three

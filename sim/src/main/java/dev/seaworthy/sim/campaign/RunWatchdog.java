@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A timeout for runs that never end: broken code may loop forever within one event, where no event limit stops it. A
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  * @param nanosMax how long a run may take, in nanoseconds of real time during which the process is not suspended
  */
 @OutsideTheWorld
+@ApiStatus.Internal
 public record RunWatchdog(long nanosMax) {
     /**
      * Far more than any run needs that ends by itself, even on a busy machine: whether a seed breaks a property must

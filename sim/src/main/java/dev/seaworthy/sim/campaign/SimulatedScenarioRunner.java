@@ -6,11 +6,13 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Runs scenarios in a {@link RaftSimulator}. A {@link java.util.ServiceLoader} provider, so that it can be loaded in
  * any class loader.
  */
+@ApiStatus.Internal
 public final class SimulatedScenarioRunner implements ScenarioRunner {
     private final Simulator simulator = new RaftSimulator();
 

@@ -5,8 +5,10 @@ import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.StepSink;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Draws scenarios from seeds and runs them. Thread safe, because runs share no state. */
+@ApiStatus.Internal
 public interface Simulator {
     /** The scenario of a seed in a portfolio. */
     Scenario scenario(long seed, Portfolio portfolio);

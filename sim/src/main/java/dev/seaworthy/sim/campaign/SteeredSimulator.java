@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A simulator that learns from its runs: it gives most seeds a variation of a {@link Recipe} whose run reached states
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
  * <p>For one thread at a time, which runs each seed before it asks for the next. The recipes then depend only on the
  * seeds and their order.
  */
+@ApiStatus.Internal
 public final class SteeredSimulator implements Simulator {
     /** How many seeds one instance is given by default. Instances share nothing, so that they can run anywhere. */
     public static final int SEEDS = 1_024;

@@ -17,4 +17,7 @@
  * <p>Outcomes must be exact: an operation counts as failed only if no attempt at it can have been executed, and stays
  * unknown otherwise. Start reading at {@link dev.seaworthy.sim.client.Client}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.client;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -12,4 +12,7 @@
  * <p>What survives a crash is a prefix of the batches written, each of them whole, unless a fault does worse: lost
  * batches and entries, flipped bits, reads, writes and syncs that fail, and a disk that is full.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.disk;
+
+import org.jetbrains.annotations.ApiStatus;

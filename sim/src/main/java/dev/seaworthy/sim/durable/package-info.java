@@ -8,4 +8,7 @@
  *
  * <p>Paths and the bytes of files may differ between runs of a seed, so they reach no message, digest or random draw.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.durable;
+
+import org.jetbrains.annotations.ApiStatus;

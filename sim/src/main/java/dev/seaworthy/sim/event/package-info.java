@@ -6,4 +6,7 @@
  * <p>The events consist only of types of the JDK. They are shared by simulators in different class loaders, such as
  * those with a bug of the zoo.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.event;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -12,4 +12,7 @@
  *   <li><b>A counterexample</b> counts only once {@code ScheduleRun} has repeated it on live cores, without reductions.
  * </ul>
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.explore;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -15,4 +15,7 @@
  *       (ignoring a running peer; never refusing; counting a different promise)
  * </ul>
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.formation;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -35,4 +35,7 @@
  *       twice, a limit is not enforced, or the operator's procedure never succeeds ({@code DisasterOracle})
  * </ul>
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.group;
+
+import org.jetbrains.annotations.ApiStatus;

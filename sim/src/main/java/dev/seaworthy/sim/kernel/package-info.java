@@ -13,4 +13,7 @@
  * <p>This package knows nothing of networks, disks or Raft. {@code KeyedRandom} and {@code LocalClock} are immutable
  * and thread safe; the other classes are not thread safe.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.kernel;
+
+import org.jetbrains.annotations.ApiStatus;

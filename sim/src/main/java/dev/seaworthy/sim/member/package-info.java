@@ -4,4 +4,7 @@
  * around the store or a user's state machine, and in a served run the server core. Its disk is in
  * {@link dev.seaworthy.sim.member.storage}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.member;
+
+import org.jetbrains.annotations.ApiStatus;

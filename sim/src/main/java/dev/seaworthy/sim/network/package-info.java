@@ -10,4 +10,7 @@
  * while it lasts; messages already in flight still arrive, however stale. A fate depends only on the identity and the
  * size of a message.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.network;
+
+import org.jetbrains.annotations.ApiStatus;

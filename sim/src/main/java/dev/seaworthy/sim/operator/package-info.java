@@ -10,4 +10,7 @@
  * <p>It never requests a configuration in which half of the voters or more have lost data, because that would be asking
  * for data loss.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.operator;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -87,4 +87,7 @@
  * entry is a number in the {@code EntryTree}, and a set of members is the bits of a long. Only rare events cost more: a
  * start, an election, a configuration change, a loss. Nodes are numbered from 1, as in the scenario.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.oracle;
+
+import org.jetbrains.annotations.ApiStatus;

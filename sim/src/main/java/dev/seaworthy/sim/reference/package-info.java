@@ -8,4 +8,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.sim.reference.KvReference}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.reference;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -10,4 +10,7 @@
  *
  * <p>Recording does not affect a run: its hash stays the same.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.report;
+
+import org.jetbrains.annotations.ApiStatus;

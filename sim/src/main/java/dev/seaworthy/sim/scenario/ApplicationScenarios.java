@@ -6,8 +6,10 @@ import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Adapts scenarios to a state machine that is durable, or is upgraded during the run. Deterministic. */
+@ApiStatus.Internal
 public final class ApplicationScenarios {
     /** The beginning of the profile of a scenario for a user's state machine. */
     public static final String OF_USER = "own state machine";

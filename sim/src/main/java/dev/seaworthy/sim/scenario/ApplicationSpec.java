@@ -2,6 +2,7 @@ package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The timers, events and versions of the state machine beside the store. The first four components are those of
@@ -14,6 +15,7 @@ import java.util.List;
  * @param durable whether it keeps its state in files; null for no
  * @param stamps whether leaders stamp its entries, if it is in memory; null for no
  */
+@ApiStatus.Internal
 public record ApplicationSpec(
         int eventsMax,
         long eventBytesMax,

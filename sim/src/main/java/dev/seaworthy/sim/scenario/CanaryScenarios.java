@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Draws the runs in which availability is judged strictly: the queues and windows of production, fast disks and links,
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
  * <p>A few runs last longer than the backoffs of leaders, and keep as many entries as production does. Their broken
  * member is often the preferred leader. Not thread safe.
  */
+@ApiStatus.Internal
 public final class CanaryScenarios {
     /** The lasting faults that a healthy majority must tolerate. */
     public static final List<FaultKind> KINDS = List.of(

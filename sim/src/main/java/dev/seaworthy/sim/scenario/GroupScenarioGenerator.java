@@ -12,11 +12,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Draws a scenario in the style of swarm testing: each seed enables its own subset of the kinds of steps. Steps come in
  * episodes. An episode is a storm of many steps or a single one, and may follow a pause in which all groups go quiet.
  */
+@ApiStatus.Internal
 public final class GroupScenarioGenerator {
     /** The most groups that a seed has unless its caller says otherwise. */
     public static final int GROUPS_MAX = 36;

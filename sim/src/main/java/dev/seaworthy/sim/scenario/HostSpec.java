@@ -5,6 +5,7 @@ import dev.seaworthy.engine.group.HostOptions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a {@link Scenario} adds when its processes are hosts of many groups. Times are nanoseconds. Immutable.
@@ -24,6 +25,7 @@ import java.util.Set;
  * @param restNanos how long the cluster is left idle after it has recovered
  * @param steps what the operator and the clients do
  */
+@ApiStatus.Internal
 public record HostSpec(
         long memoryBytesMax,
         long snapshotBytesPerSecond,

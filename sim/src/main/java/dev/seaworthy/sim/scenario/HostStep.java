@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An operator action, a burst of calls, or a fault that only hosts of many groups have. A step that makes no sense when
@@ -11,6 +12,7 @@ import java.util.Locale;
  * @param forNanos how long it lasts, or how long its host stays down
  * @param choice keys the draws for its details, such as the hosts of a move
  */
+@ApiStatus.Internal
 public record HostStep(long atNanos, Kind kind, int host, long groupId, long forNanos, long choice) {
     /** Stands for the host that leads the group. */
     public static final int LEADER = 0;

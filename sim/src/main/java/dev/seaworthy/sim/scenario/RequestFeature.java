@@ -1,6 +1,9 @@
 package dev.seaworthy.sim.scenario;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** A part of the grammar of requests that a run may add to the common ones. Each seed enables a random subset. */
+@ApiStatus.Internal
 public enum RequestFeature {
     /** Ranges between any two keys, also empty and inverted ones, prefixes of keys, and ranges without an end. */
     ANY_RANGES,

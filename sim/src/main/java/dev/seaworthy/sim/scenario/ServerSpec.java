@@ -8,6 +8,7 @@ import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.sim.kernel.RecordDraft;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The server that every process runs around its replica, and what clients ask of it beyond the {@link WorkloadSpec}.
@@ -37,6 +38,7 @@ import java.util.List;
  * @param application the timers, events and versions of the state machine beside the store; null for none
  * @param stress bursts, invalid calls and slow commands; null for none
  */
+@ApiStatus.Internal
 public record ServerSpec(
         ServerLimits limits,
         WatchLimits watchLimits,

@@ -4,11 +4,13 @@ import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The scenarios in which the simulator runs its own typed service. Their profile says where it keeps its tables, and
  * with which code it starts. Deterministic.
  */
+@ApiStatus.Internal
 public final class ServiceScenarios {
     private static final String ON_DISK = " on disk";
     private static final int ON_DISK_PERCENT = 30;

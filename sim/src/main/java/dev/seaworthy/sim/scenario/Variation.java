@@ -4,8 +4,10 @@ import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Something that a port or one of the simulator's state machines may do, but does only in runs that list it. */
+@ApiStatus.Internal
 public enum Variation {
     /** The rules of the typed service use every operation of tables, scans and transactions. */
     TABLE_OPERATIONS(60),

@@ -5,4 +5,7 @@
  * {@link dev.seaworthy.sim.server.SimServer}. The clients are in {@code client}, and what must hold is in
  * {@code oracle}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.server;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -4,4 +4,7 @@
  * sees. Monitors name what is pending, and {@link dev.seaworthy.sim.service.ObligationOracle} judges how long it takes.
  * Nothing here is thread safe.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.service;
+
+import org.jetbrains.annotations.ApiStatus;

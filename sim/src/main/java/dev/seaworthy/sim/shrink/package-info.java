@@ -10,4 +10,7 @@
  * before. To extend this to client operations, the shrinker first gives each one a fixed time
  * ({@link dev.seaworthy.sim.story.TracedRun}).
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.shrink;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -2,11 +2,13 @@ package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.sim.scratch.ScratchMachine;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A workload with checks of its own, whose warnings join those of the simulation. Internal: public only for typed
  * services. Thread safe.
  */
+@ApiStatus.Internal
 public interface InspectingWorkload extends Workload {
     /**
      * An input that a scratch instance has answered.

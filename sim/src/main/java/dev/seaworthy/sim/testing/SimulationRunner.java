@@ -42,12 +42,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Runs, replays, shrinks and reports for both kinds of simulation, each time under a watchdog. Internal: public only
  * for the JUnit extension. Not thread safe.
  */
 @OutsideTheWorld
+@ApiStatus.Internal
 public final class SimulationRunner {
     /** The property that names the event of a replay at which {@link Breakpoint#reached} is called. */
     public static final String BREAK_AT = "seaworthy.breakAt";

@@ -5,4 +5,7 @@
  *
  * <p>Only this package needs {@code seaworthy-typed}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.typed;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -3,4 +3,7 @@
  * faults. Start with {@link dev.seaworthy.sim.world.World}. A {@link dev.seaworthy.sim.world.Cluster} supplies the
  * processes, their clients and their oracles. Nothing here is thread safe.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.world;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -19,4 +19,7 @@
  *       <i>amnesia</i> for the host, which does not start.
  * </ul>
  */
+@ApiStatus.Internal
 package dev.seaworthy.storage.group;
+
+import org.jetbrains.annotations.ApiStatus;

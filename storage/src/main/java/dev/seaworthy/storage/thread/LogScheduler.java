@@ -10,6 +10,7 @@ import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import java.util.ArrayDeque;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides when the logs of a member or a host are written, read and checked. Uses no clock or thread, so that
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
  * <p>Not thread safe: calls and the completions of {@link StorageWorkers} must exclude each other. Times are
  * nanoseconds, and not negative. Not part of the supported API.
  */
+@ApiStatus.Internal
 public final class LogScheduler {
     /** What the logs share. The methods are those of {@link DurableLogStore}. */
     public interface Store {

@@ -6,11 +6,13 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.StoreException;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A {@link LogScheduler} with one replica, which is notified of each change of the disk's condition. It follows the
  * scheduler's rules for threads and flushes. Not part of the supported API.
  */
+@ApiStatus.Internal
 public final class MemberLog implements LogStore {
     private final LogScheduler scheduler;
     private final ReplicaLogQueue queue;

@@ -2,8 +2,10 @@ package dev.seaworthy.storage.thread;
 
 import java.io.IOException;
 import java.io.InputStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A stream whose reads pass through an interceptor. Not part of the supported API. */
+@ApiStatus.Internal
 public final class ObservedInput extends InputStream {
     /** One read of the underlying stream. */
     @FunctionalInterface

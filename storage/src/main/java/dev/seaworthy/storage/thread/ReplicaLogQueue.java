@@ -9,8 +9,10 @@ import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** One replica's part of a {@link LogScheduler}, under the same thread rule. Not part of the supported API. */
+@ApiStatus.Internal
 public final class ReplicaLogQueue {
     /** The replica's log. Called in the lane {@code LOG}; throws as {@link DurableLogStore} does. */
     public interface Log {

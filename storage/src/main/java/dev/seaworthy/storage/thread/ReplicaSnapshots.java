@@ -17,12 +17,14 @@ import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The snapshots of one replica, as {@link SnapshotJobs}. Its transfers and drops run one at a time, in order. A
  * snapshot that cannot be read halts this replica; one that cannot be written fails the storage of all. Only
  * {@link #open} may be called by any thread. Not part of the supported API.
  */
+@ApiStatus.Internal
 public final class ReplicaSnapshots implements SnapshotStore {
     /** Gets the results, in turn with the scheduler's calls. */
     public interface Listener {

@@ -4,11 +4,13 @@ import dev.seaworthy.engine.host.StorageResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Runs and repeats the snapshot jobs of all replicas. Follows the rules of {@link LogScheduler} for threads and
  * flushes. Not part of the supported API.
  */
+@ApiStatus.Internal
 public final class SnapshotJobs {
     final SpaceBudget space;
     final StorageLimits limits;

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Stores the snapshots that a leader sends, and deletes those that are no longer needed. Uses no clock or thread, so
@@ -14,6 +15,7 @@ import java.util.function.LongConsumer;
  * sends it again. Every method throws a {@link StoreException} for any other failure of the disk; the replica must then
  * halt.
  */
+@ApiStatus.Internal
 public final class SnapshotReceiver {
     private final SnapshotArchive archive;
     private final SpaceBudget space;

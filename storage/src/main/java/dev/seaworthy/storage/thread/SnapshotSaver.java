@@ -9,6 +9,7 @@ import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Saves a replica's own snapshots, and decides whether and when a failed attempt is repeated. Uses no clock or thread,
@@ -20,6 +21,7 @@ import java.util.function.BooleanSupplier;
  * @param space measures the disk of the archive
  * @param cancelled whether the attempt in progress is to end early, as if the disk were full
  */
+@ApiStatus.Internal
 public record SnapshotSaver(
         SnapshotArchive archive, SpaceGauge space, StorageLimits limits, BooleanSupplier cancelled) {
 

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The free space of one disk, for all writers of a process. A writer that cannot stop halfway reserves its bytes first;
  * the others see those as taken. Thread-safe. Internal: not part of the supported API.
  */
+@ApiStatus.Internal
 public final class SpaceBudget implements SpaceGauge {
     /** With so much space beyond all reservations, it does not matter how much of them has been written. */
     private static final long PLENTY_BYTES = 1L << 30;

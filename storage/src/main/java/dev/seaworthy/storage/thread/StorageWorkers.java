@@ -1,12 +1,14 @@
 package dev.seaworthy.storage.thread;
 
 import dev.seaworthy.engine.group.ReplicaId;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The threads that work on the disk of a member or a host. Jobs may run concurrently and in any order. Not part of the
  * supported API.
  */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface StorageWorkers {
     /** The kinds of jobs. A job must never wait for one of another kind. */
     enum Lane {

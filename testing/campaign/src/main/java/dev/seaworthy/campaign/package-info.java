@@ -6,4 +6,7 @@
  * tasks to results is all that a campaign has to remember. A {@code Scheduler} has a worker process run each task, and
  * {@code ResultStore} keeps the table.
  */
+@ApiStatus.Internal
 package dev.seaworthy.campaign;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +22,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Finds a state machine by calling its test method up to {@link Trial#run}, without JUnit. Internal: public only for
  * the simulator's second JVM.
  */
+@ApiStatus.Internal
 public final class TestMethodSource implements MachineSource {
     /** Ends the method. */
     private static final class FoundError extends Error {

@@ -3,4 +3,7 @@
  * answers back, and knows nothing else of Seaworthy: the libraries and JVM options of Spark and of the simulator never
  * meet.
  */
+@ApiStatus.Internal
 package dev.seaworthy.spark;
+
+import org.jetbrains.annotations.ApiStatus;

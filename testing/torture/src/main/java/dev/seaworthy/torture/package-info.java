@@ -13,4 +13,7 @@
  * <p>Nothing else here is the same in every run: processes and threads meet as they please. The same seed gives the
  * same schedule, and no more.
  */
+@ApiStatus.Internal
 package dev.seaworthy.torture;
+
+import org.jetbrains.annotations.ApiStatus;

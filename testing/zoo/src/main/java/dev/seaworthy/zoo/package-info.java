@@ -8,4 +8,7 @@
  * the good one does not. The {@link dev.seaworthy.zoo.ZooCorpus} keeps such a run for each bug, and
  * {@link dev.seaworthy.zoo.ZooReplay} checks that it still shows the bug. No source is ever changed.
  */
+@ApiStatus.Internal
 package dev.seaworthy.zoo;
+
+import org.jetbrains.annotations.ApiStatus;

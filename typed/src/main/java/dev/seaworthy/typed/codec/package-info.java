@@ -5,4 +5,7 @@
  * <p>Equal values have equal bytes, and errors have equal messages, on every JDK and with every version of Jackson,
  * because replicas compare both.
  */
+@ApiStatus.Internal
 package dev.seaworthy.typed.codec;
+
+import org.jetbrains.annotations.ApiStatus;

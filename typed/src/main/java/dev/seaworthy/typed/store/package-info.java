@@ -3,4 +3,7 @@
  *
  * <p>The keys of rows begin with a byte from 1 to 127. Keys that begin with 0 hold the header and the engine's records.
  */
+@ApiStatus.Internal
 package dev.seaworthy.typed.store;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -1,2 +1,5 @@
 /** The probes of a replica. They change with the code that they mark, and are therefore not part of the API. */
+@ApiStatus.Internal
 package dev.seaworthy.engine.core.probe;
+
+import org.jetbrains.annotations.ApiStatus;

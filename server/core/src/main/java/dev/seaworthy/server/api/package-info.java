@@ -5,4 +5,7 @@
  * {@link dev.seaworthy.server.api.Outcome} into the client's response. Nothing here knows gRPC or protobuf. Arrays in
  * these values are never changed after construction.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.api;
+
+import org.jetbrains.annotations.ApiStatus;

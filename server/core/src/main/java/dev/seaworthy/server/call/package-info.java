@@ -6,4 +6,7 @@
  * {@link dev.seaworthy.server.call.ActiveCall} adds a client, which gets exactly one outcome. Nothing here is
  * thread-safe.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.call;
+
+import org.jetbrains.annotations.ApiStatus;

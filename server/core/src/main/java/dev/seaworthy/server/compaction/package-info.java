@@ -4,4 +4,7 @@
  * <p>The leader decides alone, and proposes the same command as a client would. Members of any release therefore apply
  * it alike, whatever their own settings are.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.compaction;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -22,4 +22,7 @@
  * <p>The body of a {@link dev.seaworthy.engine.wire.ServiceFrame} is described at
  * {@link dev.seaworthy.server.forward.ForwardCodec}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.forward;
+
+import org.jetbrains.annotations.ApiStatus;

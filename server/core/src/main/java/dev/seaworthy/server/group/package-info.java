@@ -10,4 +10,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.server.group.GroupServerCore}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.group;
+
+import org.jetbrains.annotations.ApiStatus;

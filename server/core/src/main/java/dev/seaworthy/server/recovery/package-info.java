@@ -8,4 +8,7 @@
  * <p>Members are restored and recovered as a new cluster, from a {@link dev.seaworthy.server.recovery.FoundingState}.
  * Not part of the supported API.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.recovery;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -6,4 +6,7 @@
  * <p>A repair yields at least the newest intact copy, and deletes nothing before its replacement is durable and
  * verified. Start reading at {@link dev.seaworthy.server.repair.GroupRecover}. Internal: not part of the supported API.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.repair;
+
+import org.jetbrains.annotations.ApiStatus;

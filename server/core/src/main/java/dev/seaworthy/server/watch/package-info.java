@@ -15,4 +15,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.server.watch.WatchCore}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.watch;
+
+import org.jetbrains.annotations.ApiStatus;

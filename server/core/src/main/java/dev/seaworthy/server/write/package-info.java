@@ -3,4 +3,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.server.write.WriteOperation}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.server.write;
+
+import org.jetbrains.annotations.ApiStatus;

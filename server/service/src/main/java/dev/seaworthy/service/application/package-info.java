@@ -3,4 +3,7 @@
  * {@link dev.seaworthy.service.application.DurableRuntime}, or with
  * {@link dev.seaworthy.service.application.DurableGroups} for a host of many groups.
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.application;
+
+import org.jetbrains.annotations.ApiStatus;

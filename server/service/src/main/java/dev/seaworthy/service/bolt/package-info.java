@@ -14,4 +14,7 @@
  *   bucket    a value of page 64, sequence 64 bits; if the page is 0, a leaf follows
  * </pre>
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.bolt;
+
+import org.jetbrains.annotations.ApiStatus;

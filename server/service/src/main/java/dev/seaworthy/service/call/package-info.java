@@ -3,4 +3,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.service.call.UnaryCalls}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.call;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -5,4 +5,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.service.group.GroupsService}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.group;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -16,4 +16,7 @@
  * by {@link dev.seaworthy.service.http.RequestBodyBuffer}; streams, because services send no more than clients read;
  * other answers, by the interceptors.
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.http;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -13,4 +13,7 @@
  *
  * <p>Nothing of this is trusted at the end: before the standby ends, all pairs, users and roles are compared.
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.move;
+
+import org.jetbrains.annotations.ApiStatus;

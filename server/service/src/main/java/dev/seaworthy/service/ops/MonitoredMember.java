@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Judges and measures a member, for its {@link OpsPages}. Thread-safe.
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param data its data directory, which every collection of the metrics scans
  * @param latest returns its store's latest state
  */
+@ApiStatus.Internal
 public record MonitoredMember(long nodeId, String version, Path data, Supplier<StoreView> latest, Meters meters) {
     private static final long STATUS_MILLIS = 500;
     private static final String CONTENTS =

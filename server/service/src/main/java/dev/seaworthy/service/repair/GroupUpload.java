@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Prepares a backup for hosts. They take only the format of groups, and themselves convert between memory and disk.
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param acceptsStoreLoss whether the backup of a member may lose its keys, leases and users
  * @param suspender present if every service is to start with its timers and outboxes suspended
  */
+@ApiStatus.Internal
 public record GroupUpload(
         GroupRestore restore, boolean acceptsStoreLoss, Optional<Convertible> suspender, BackupProgress progress) {
     /**

@@ -40,10 +40,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Calls a host over gRPC. Thread-safe. Internal: not part of the supported API. */
+@ApiStatus.Internal
 public record GrpcHostConnection(KvClient client, HostPort endpoint) implements HostConnection {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcHostConnection.class);
     private static final int PIECE_BYTES = 256 << 10;

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Makes a cluster of one from the data of a stopped member. The new data is complete and verified before the old data
@@ -34,6 +35,7 @@ import java.util.function.LongSupplier;
  * @param revisionBump what is added to the revision; 0 for nothing
  * @param newIds gives ids that no cluster or disk has had
  */
+@ApiStatus.Internal
 public record MemberRecovery(
         Path data, List<Path> others, UserMachine machine, long revisionBump, LongSupplier newIds, Operator operator) {
     /** A file that describes the cluster, and so has to change with it. */

@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads the tables of a typed service from a backup or a stopped data directory, which stay as they are. It needs none
  * of the user's code, and accepts no damage. Internal: not part of the supported API.
  */
+@ApiStatus.Internal
 public record ServiceReader(Convertible service, ScratchFolder scratch, BackupProgress progress) {
     /**
      * Returns the directory of a closed database or a checkpoint with those tables, in the scratch folder.

@@ -32,11 +32,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads the most recent state of a stopped member, including entries that may never have been committed. Its directory
  * stays as it is. Not thread safe. Internal: not part of the supported API.
  */
+@ApiStatus.Internal
 public final class StoppedMember implements AutoCloseable {
     private final String name;
     private final Salvage salvage;

@@ -5,4 +5,7 @@
  *
  * <p>The hosts and the oracles of {@link dev.seaworthy.sim.group} do not depend on this package.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.group.driver;
+
+import org.jetbrains.annotations.ApiStatus;

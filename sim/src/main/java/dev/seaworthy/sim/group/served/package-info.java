@@ -8,4 +8,7 @@
  * package sees the rest of the run only as a {@link dev.seaworthy.sim.group.served.ServedHosts}. Nothing in it is
  * thread safe. It checks the property Reply, with {@code CatalogHistory} as the truth about the catalog.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.group.served;
+
+import org.jetbrains.annotations.ApiStatus;

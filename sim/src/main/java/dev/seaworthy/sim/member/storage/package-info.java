@@ -3,4 +3,7 @@
  * with {@link dev.seaworthy.sim.member.storage.NodeStorage}. The package sees the rest of the run only as a
  * {@link dev.seaworthy.sim.member.storage.StorageOwner}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.member.storage;
+
+import org.jetbrains.annotations.ApiStatus;

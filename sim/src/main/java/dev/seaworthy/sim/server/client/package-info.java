@@ -7,4 +7,7 @@
  * Below both, a {@code Channel} has the connections and the token. Start reading at
  * {@link dev.seaworthy.sim.server.client.ServedClients}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.server.client;
+
+import org.jetbrains.annotations.ApiStatus;

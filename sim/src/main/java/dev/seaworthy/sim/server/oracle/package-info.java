@@ -43,4 +43,7 @@
  * any state from the one that the member had when the call arrived. Start reading at
  * {@link dev.seaworthy.sim.server.oracle.ServerOracles}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.sim.server.oracle;
+
+import org.jetbrains.annotations.ApiStatus;

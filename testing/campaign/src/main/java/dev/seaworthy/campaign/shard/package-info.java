@@ -9,4 +9,7 @@
  * alone, and sums and hashes do not depend on the order of the runs; so any set of shards adds up to what one machine
  * would have found.
  */
+@ApiStatus.Internal
 package dev.seaworthy.campaign.shard;
+
+import org.jetbrains.annotations.ApiStatus;

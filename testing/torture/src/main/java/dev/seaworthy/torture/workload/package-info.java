@@ -7,4 +7,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.torture.workload.WorkloadRunner}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.torture.workload;
+
+import org.jetbrains.annotations.ApiStatus;

@@ -8,4 +8,7 @@
  *
  * <p>Where to start reading: {@link dev.seaworthy.zoo.mutation.MutantRunner}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.zoo.mutation;
+
+import org.jetbrains.annotations.ApiStatus;
