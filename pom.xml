@@ -6,7 +6,7 @@
 
     <groupId>dev.seaworthy</groupId>
     <artifactId>seaworthy</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <packaging>pom</packaging>
     <name>Seaworthy</name>
     <description>A Raft engine for the JVM, tested by deterministic simulation.</description>
@@ -61,7 +61,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2027-01-06T00:00:00Z</project.build.outputTimestamp>
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.8</logback.version>
         <leveldbjni.version>1.8</leveldbjni.version>

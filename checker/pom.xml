@@ -5,7 +5,7 @@
     <parent>
         <groupId>dev.seaworthy</groupId>
         <artifactId>seaworthy</artifactId>
-        <version>0.5.0</version>
+        <version>0.6.0</version>
     </parent>
     <artifactId>seaworthy-checker</artifactId>
     <name>Seaworthy checker</name>

@@ -6,7 +6,7 @@
 
     <groupId>dev.seaworthy</groupId>
     <artifactId>seaworthy-bom</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <packaging>pom</packaging>
     <name>Seaworthy bom</name>
     <description>The versions of Seaworthy's libraries that go together.</description>

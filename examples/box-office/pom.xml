@@ -17,7 +17,7 @@
             <dependency>
                 <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-bom</artifactId>
-                <version>0.5.0</version>
+                <version>0.6.0</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

@@ -15,7 +15,7 @@
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-spring-boot-starter</artifactId>
-            <version>0.5.0</version>
+            <version>0.6.0</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
