@@ -16,15 +16,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GuaranteesPageTest {
+    private static final String GUARANTEES = "docs/guarantees.md";
+    private static final String CHECKS = "docs/contributors/guarantee-checks.md";
     private static final Pattern CODE = Pattern.compile("`(\\w+)`");
     private static final Pattern LITERAL = Pattern.compile("\"(\\w+)\"");
 
     @Test
+    void everyGuaranteeHasARowOfChecks() throws IOException {
+        List<String> promised = names(read(GUARANTEES));
+        String checks = read(CHECKS);
+
+        assertFalse(promised.isEmpty());
+        assertEquals(promised, names(checks.substring(0, checks.indexOf("## Obligations"))));
+    }
+
+    @Test
     void everyGuaranteeNamesPropertiesOrTestsThatExist() throws IOException {
         Set<String> checks = checks();
-        List<String> rows = Files.readAllLines(Project.root().resolve("docs/guarantees.md")).stream()
-                .filter(line -> line.startsWith("| ") && !line.endsWith("| checked by |"))
-                .toList();
+        List<String> rows = rows(read(CHECKS));
         List<String> wrong = new ArrayList<>();
         for (String row : rows) {
             List<String> named = all(CODE, row.substring(row.lastIndexOf("| ")));
@@ -38,13 +47,30 @@ class GuaranteesPageTest {
 
     @Test
     void obligationsAreThoseThatTheSimulatorJudges() throws IOException {
-        String page = Files.readString(Project.root().resolve("docs/guarantees.md"));
+        String page = read(CHECKS);
 
         assertEquals(
                 Stream.of(Obligation.values())
                         .map(it -> it.bound.units() + " *T* | `" + it.property + "` `" + it.code + "`")
                         .toList(),
                 all(Pattern.compile("(\\d+ \\*T\\* \\| `\\w+` `\\w+`)"), page));
+    }
+
+    private static String read(String page) throws IOException {
+        return Files.readString(Project.root().resolve(page));
+    }
+
+    /** The rows of all tables, without their headers. */
+    private static List<String> rows(String page) {
+        return page.lines()
+                .filter(line -> line.startsWith("| ") && !line.endsWith("| checked by |"))
+                .filter(line -> !line.startsWith("| name | guarantee |"))
+                .toList();
+    }
+
+    /** The first cell of each row. */
+    private static List<String> names(String page) {
+        return rows(page).stream().map(row -> row.split("\\|")[1].strip()).toList();
     }
 
     /** The names of all test classes, and the simulator's one-word literals, which include its properties. */

@@ -2,7 +2,7 @@ package dev.seaworthy.sim.oracle.ghost;
 
 /**
  * What a healthy majority must do in time, on members and on hosts. Each comment gives the trigger and the completion.
- * {@code docs/guarantees.md} has the same table.
+ * {@code docs/contributors/guarantee-checks.md} has the same table.
  */
 public enum Obligation {
     /** A majority is healthy, until it has a working leader. */
