@@ -176,7 +176,7 @@ public class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0"})
     void scenarioOfHostsIsReplayed(String release) {
         Shell.run(
                         "replay",

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The typed service in the files of 0.5.0, so its methods, types and rules must not change. */
+/** The typed service in the files of 0.5.0 and 0.6.0, so its methods, types and rules must not change. */
 interface ReleasedLedger {
     Topic<Entry> BOOKED = Topic.of("booked", Entry.class);
 

@@ -3,6 +3,7 @@ package dev.seaworthy.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.ReleasedLedger.Entry;
 import dev.seaworthy.cli.ReleasedLedger.Kind;
 import dev.seaworthy.cli.ReleasedLedger.Rules;
@@ -10,9 +11,12 @@ import dev.seaworthy.cli.ReleasedLedger.Source;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.client.Subscription;
+import dev.seaworthy.service.GroupServer;
+import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.TableAccess;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -23,43 +27,105 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** As {@link ReleasedDataTest}, for members and backups that have run {@link ReleasedLedger}. */
+/** As {@link ReleasedDataTest}, for members, hosts and backups that have run {@link ReleasedLedger}. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
 class ReleasedServicesTest {
     private static final String IN_MEMORY = "in-memory";
-    private static final String ON_DISK = "on-disk";
 
     @TempDir
     Path home;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        ReleasedDataTest.unzip(ReleasedDataTest.FOURTH.resolveSibling("0.5.0").resolve("services.zip"), home);
+    @ParameterizedTest
+    @CsvSource({
+        "0.5.0, in-memory, commands",
+        "0.5.0, on-disk, commands",
+        "0.6.0, in-memory, outcomes",
+        "0.6.0, on-disk, outcomes"
+    })
+    void memberKeepsItsTablesEventsAndTimer(String release, String kind, String log) throws Exception {
+        unpack(release, "services.zip");
+        assertResumes(kind, log, home.resolve(kind), Nodes.freeAddresses(1).get(0));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {IN_MEMORY, ON_DISK})
-    void memberKeepsItsTablesEventsAndTimer(String kind) throws Exception {
-        assertResumes(kind, home.resolve(kind), Nodes.freeAddresses(1).get(0));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {IN_MEMORY, ON_DISK})
-    void backupKeepsTheTablesEventsAndTimer(String kind) throws Exception {
+    @CsvSource({
+        "0.5.0, in-memory, commands",
+        "0.5.0, on-disk, commands",
+        "0.6.0, in-memory, outcomes",
+        "0.6.0, on-disk, outcomes"
+    })
+    void backupKeepsTheTablesEventsAndTimer(String release, String kind, String log) throws Exception {
+        unpack(release, "services.zip");
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
-        assertResumes(kind, home.resolve("new/node-1/data"), peer);
+        assertResumes(kind, log, home.resolve("new/node-1/data"), peer);
     }
 
-    /** The last payment is replayed from the log, so its time and its random number must be derived as they were. */
-    private void assertResumes(String kind, Path data, String peer) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"in-memory, 8", "on-disk, 9"})
+    void hostKeepsItsGroupAndTheHostsOfItsCatalog(String kind, int format) throws Exception {
+        unpack("0.6.0", "hosts.zip");
+        assertTrue(Files.readString(home.resolve(kind + "/identity")).contains("format " + format));
+        List<String> free = Nodes.freeAddresses(2);
+        GroupServerBuilder builder = GroupServer.builder()
+                .directory(home.resolve(kind))
+                .nodeId(1)
+                .hosts("1=" + free.get(0))
+                .clientAddress(free.get(1))
+                .requestTimeout(Duration.ofSeconds(60));
+        if (kind.equals(IN_MEMORY)) {
+            builder.stateMachines(groupId -> Rules.SERVICE.inMemory());
+        } else {
+            builder.durableStateMachines(groupId -> Rules.SERVICE.onDisk());
+        }
+        try (GroupServer host = builder.start()) {
+            assertLedger(
+                    kind, ServiceClient.of(ReleasedLedger.class, host.client().group(7)));
+            JsonNode second = Shell.run(
+                            "host", "list", "--json", "--timeout=60s", "--endpoints=" + host.clientAddress())
+                    .json()
+                    .at("/hosts/1");
+            assertEquals("rack-2", second.path("zone").asText(), second::toString);
+            assertEquals("127.0.0.1:23792", second.path("clientAddress").asText());
+            assertTrue(second.path("drained").asBoolean(), second::toString);
+        }
+    }
+
+    @Test
+    void exportIsImported() throws Exception {
+        unpack("0.6.0", "services.zip");
+        try (RaftServer server = RaftServer.builder()
+                .directory(home.resolve("new"))
+                .nodeId(1)
+                .members("1=" + Nodes.freeAddresses(1).get(0))
+                .clientAddress("127.0.0.1:0")
+                .requestTimeout(Duration.ofSeconds(60))
+                .stateMachine(Rules.SERVICE.withTableAccess(TableAccess.WRITE).inMemory())
+                .start()) {
+            Shell.run(
+                            "service",
+                            "import",
+                            home.resolve("export.jsonl").toString(),
+                            "--suspended",
+                            "--timeout=60s",
+                            "--endpoints=" + server.clientAddress().orElseThrow())
+                    .expect(ExitCode.CLEAN);
+            List<Entry> entries =
+                    ServiceClient.of(ReleasedLedger.class, server).blocking().entries("ann");
+            assertEquals(
+                    Files.readAllLines(home.resolve("answers-on-disk")),
+                    entries.stream().map(Entry::toString).toList());
+        }
+    }
+
+    private void assertResumes(String kind, String log, Path data, String peer) throws Exception {
         RaftServerBuilder builder = RaftServer.builder()
                 .directory(data)
                 .nodeId(1)
@@ -71,31 +137,37 @@ class ReleasedServicesTest {
         } else {
             builder.durableStateMachine(Rules.SERVICE.onDisk());
         }
-        BlockingQueue<Entry> events = new LinkedBlockingQueue<>();
         try (RaftServer server = builder.start()) {
-            ServiceClient<ReleasedLedger> client = ServiceClient.of(ReleasedLedger.class, server);
-            try (Subscription subscription = client.subscribe(ReleasedLedger.BOOKED, 1, events::add)) {
-                subscription.started().get();
-                List<Entry> booked = new ArrayList<>(List.of(events.take(), events.take(), events.take()));
-                assertEquals(
-                        Files.readAllLines(home.resolve("answers-" + kind)),
-                        booked.stream().map(Entry::toString).toList());
-
-                booked.add(events.take());
-                assertEquals(Kind.FEE, booked.get(3).kind());
-                assertEquals(booked, client.blocking().entries("ann"));
-                assertEquals(
-                        5,
-                        client.blocking()
-                                .pay("ann", BigDecimal.TEN, new Source.Cash())
-                                .id());
-                String status = Shell.run(
-                                "status",
-                                "--endpoints=" + server.clientAddress().orElseThrow())
-                        .expect(ExitCode.CLEAN)
-                        .out();
-                assertTrue(status.contains("The log has commands"), status);
-            }
+            assertLedger(kind, ServiceClient.of(ReleasedLedger.class, server));
+            String status = Shell.run(
+                            "status", "--endpoints=" + server.clientAddress().orElseThrow())
+                    .expect(ExitCode.CLEAN)
+                    .out();
+            assertTrue(status.contains("The log has " + log), status);
         }
+    }
+
+    /** In the files of 0.5.0, the last payment is run again, so its time and random number must be derived as then. */
+    private void assertLedger(String kind, ServiceClient<ReleasedLedger> client) throws Exception {
+        BlockingQueue<Entry> events = new LinkedBlockingQueue<>();
+        try (Subscription subscription = client.subscribe(ReleasedLedger.BOOKED, 1, events::add)) {
+            subscription.started().get();
+            List<Entry> booked = new ArrayList<>(List.of(events.take(), events.take(), events.take()));
+            assertEquals(
+                    Files.readAllLines(home.resolve("answers-" + kind)),
+                    booked.stream().map(Entry::toString).toList());
+            booked.add(events.take());
+            assertEquals(Kind.FEE, booked.get(3).kind());
+            assertEquals(booked, client.blocking().entries("ann"));
+            assertEquals(
+                    5,
+                    client.blocking()
+                            .pay("ann", BigDecimal.TEN, new Source.Cash())
+                            .id());
+        }
+    }
+
+    private void unpack(String release, String archive) throws IOException {
+        ReleasedDataTest.unzip(ReleasedDataTest.FOURTH.resolveSibling(release).resolve(archive), home);
     }
 }
