@@ -6,6 +6,6 @@ package dev.seaworthy.checker;
  * @param example the one with the fewest operations that was found
  * @param count how many were found. There may be more: cycles are counted only if they share no transaction, and a key
  *     with an impossible read adds no cycles
- * @param violates the weakest level that forbids them
+ * @param violatedLevel the weakest level that forbids them
  */
-public record AnomalyCount(Anomaly example, int count, IsolationLevel violates) {}
+public record AnomalyCount(Anomaly example, int count, IsolationLevel violatedLevel) {}

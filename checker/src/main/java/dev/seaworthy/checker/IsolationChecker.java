@@ -42,6 +42,8 @@ public final class IsolationChecker {
 
     /**
      * Judges the history. All its keys are judged together, because the order of a session connects them.
+     * {@link IsolationLevel#STRICT_SERIALIZABLE} takes the order of a session from real time, so the operations of a
+     * process must not overlap.
      *
      * @throws IllegalArgumentException if the model is not {@linkplain #supports supported}, or does not know an
      *     operation

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 /**
  * Whether a history of transactions has an isolation level. Immutable.
  *
- * @param result the verdict, in which {@link Verdict#LINEARIZABLE} means that the history has the level. Its
+ * @param checkResult the verdict, in which {@link Verdict#LINEARIZABLE} means that the history has the level. Its
  *     linearization is the order of the commits, which explains the reads only from {@link IsolationLevel#SERIALIZABLE}
  *     on
  * @param anomalies all kinds that were found, also those that the level allows; the most serious first
  * @param isComplete whether the dependencies of all keys were checked, which needs unique values
  */
 public record IsolationResult(
-        IsolationLevel level, CheckResult result, List<AnomalyCount> anomalies, boolean isComplete) {
+        IsolationLevel level, CheckResult checkResult, List<AnomalyCount> anomalies, boolean isComplete) {
     /** Copies the list. */
     public IsolationResult {
         anomalies = List.copyOf(anomalies);
@@ -23,7 +23,7 @@ public record IsolationResult(
 
     /** Whether the history is proven to have the level; false also if nothing was decided. */
     public boolean holds() {
-        return result.isLinearizable();
+        return checkResult.isLinearizable();
     }
 
     /**
@@ -32,8 +32,8 @@ public record IsolationResult(
      */
     public Optional<IsolationLevel> strongestPossible() {
         return Stream.of(IsolationLevel.values())
-                .filter(it -> result.conflict().isEmpty() || !it.includes(level))
-                .filter(it -> anomalies.stream().noneMatch(found -> it.includes(found.violates())))
+                .filter(it -> checkResult.conflict().isEmpty() || !it.includes(level))
+                .filter(it -> anomalies.stream().noneMatch(found -> it.includes(found.violatedLevel())))
                 .max(Comparator.naturalOrder());
     }
 }

@@ -49,10 +49,10 @@ class IsolationDifferentialTest {
             Supplier<String> story = () -> level + " " + found + " " + history;
             assertEquals(
                     held.contains(level) ? Verdict.LINEARIZABLE : Verdict.NOT_LINEARIZABLE,
-                    found.result().verdict(),
+                    found.checkResult().verdict(),
                     story);
             for (AnomalyCount count : found.anomalies()) {
-                assertFalse(held.contains(count.violates()), story);
+                assertFalse(held.contains(count.violatedLevel()), story);
                 List<Dependency> cycle = count.example().cycle();
                 assertEquals(
                         cycle.size(),
@@ -76,8 +76,8 @@ class IsolationDifferentialTest {
         IsolationResult found = new IsolationChecker()
                 .check(history, Models.multiRegister(null), IsolationLevel.SNAPSHOT_ISOLATION, new Budget(0, 0));
 
-        assertEquals(Verdict.UNKNOWN, found.result().verdict());
-        assertTrue(found.result().reason().orElseThrow().endsWith("no anomaly that snapshot-isolation forbids"));
+        assertEquals(Verdict.UNKNOWN, found.checkResult().verdict());
+        assertTrue(found.checkResult().reason().orElseThrow().endsWith("no anomaly that snapshot-isolation forbids"));
     }
 
     @Tag("slow")
@@ -89,9 +89,9 @@ class IsolationDifferentialTest {
 
         IsolationResult found = check(hasLists, history, level);
 
-        assertTrue(found.holds(), () -> found.result().toString());
+        assertTrue(found.holds(), () -> found.checkResult().toString());
         assertEquals(
                 Verdict.NOT_LINEARIZABLE,
-                check(hasLists, history, LEVELS.get(kept + 1)).result().verdict());
+                check(hasLists, history, LEVELS.get(kept + 1)).checkResult().verdict());
     }
 }

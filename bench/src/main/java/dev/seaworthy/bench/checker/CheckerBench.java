@@ -100,7 +100,7 @@ public final class CheckerBench implements Callable<Integer> {
                         verdict,
                         history -> new IsolationChecker()
                                 .check(history, Models.listAppend(), level, Budget.GENEROUS)
-                                .result()));
+                                .checkResult()));
             }
             runs.remove(0);
             System.out.printf(

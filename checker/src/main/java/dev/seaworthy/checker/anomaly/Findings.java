@@ -38,7 +38,7 @@ final class Findings {
     /** The most serious first, and otherwise in the order in which they were found. */
     List<AnomalyCount> all() {
         return byName.values().stream()
-                .sorted(Comparator.comparing(AnomalyCount::violates))
+                .sorted(Comparator.comparing(AnomalyCount::violatedLevel))
                 .toList();
     }
 }

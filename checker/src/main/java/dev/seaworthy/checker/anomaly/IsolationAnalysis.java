@@ -80,7 +80,7 @@ public final class IsolationAnalysis implements Analysis.Isolation {
     @Override
     public Optional<Anomaly> violationOf(IsolationLevel level) {
         return anomalies().stream()
-                .filter(it -> level.includes(it.violates()))
+                .filter(it -> level.includes(it.violatedLevel()))
                 .map(AnomalyCount::example)
                 .findFirst();
     }

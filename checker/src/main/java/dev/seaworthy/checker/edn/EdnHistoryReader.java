@@ -19,8 +19,8 @@ import java.util.zip.ZipException;
  * format is detected from the content, never from the file name. The text is UTF-8 or UTF-16, and may be compressed
  * with gzip. UTF-8 is read as a stream and not kept. Stateless.
  *
- * <p>If a file has only the completions of transactions, its history is {@linkplain History#withoutRealTime without
- * real time}.
+ * <p>A file that has only the completions of its transactions is refused, because a check of it would ignore real time.
+ * {@code seaworthy check} accepts such a file for the isolation levels that need no real time.
  */
 public final class EdnHistoryReader {
     private EdnHistoryReader() {}
@@ -45,7 +45,7 @@ public final class EdnHistoryReader {
      */
     public static History read(Path file, Model<?> model) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return read(file.toString(), in, Optional.of(model), Optional.empty(), new Timeline());
+            return read(file.toString(), in, Optional.of(model), Optional.empty(), Optional.empty());
         }
     }
 
@@ -57,12 +57,16 @@ public final class EdnHistoryReader {
      * @throws HistoryFormatException if it is not a history
      */
     public static History read(String source, InputStream in) throws IOException {
-        return read(source, in, new Timeline());
+        return read(source, in, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** The same, and fills in an empty timeline, whose members are not part of the supported API. */
+    /**
+     * The same, and fills in an empty timeline, whose members are not part of the supported API. Also accepts
+     * transactions without invocations, and then returns a history {@linkplain History#withoutRealTime without real
+     * time}.
+     */
     public static History read(String source, InputStream in, Timeline timeline) throws IOException {
-        return read(source, in, Optional.empty(), Optional.empty(), timeline);
+        return read(source, in, Optional.empty(), Optional.empty(), Optional.of(timeline));
     }
 
     /**
@@ -76,7 +80,7 @@ public final class EdnHistoryReader {
         try (InputStream in = Files.newInputStream(file)) {
             ExtraFields extras = new ExtraFields();
             return new HistoryFile(
-                    read(file.toString(), in, Optional.empty(), Optional.of(extras), new Timeline()), extras);
+                    read(file.toString(), in, Optional.empty(), Optional.of(extras), Optional.empty()), extras);
         }
     }
 
@@ -122,14 +126,18 @@ public final class EdnHistoryReader {
     private static History parse(String source, String text, Optional<Model<?>> model) {
         InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
         try {
-            return read(source, in, model, Optional.empty(), new Timeline());
+            return read(source, in, model, Optional.empty(), Optional.empty());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }
 
     private static History read(
-            String name, InputStream in, Optional<Model<?>> model, Optional<ExtraFields> extras, Timeline timeline)
+            String name,
+            InputStream in,
+            Optional<Model<?>> model,
+            Optional<ExtraFields> extras,
+            Optional<Timeline> timeline)
             throws IOException {
         try {
             return readText(name, in, model, extras, timeline);
@@ -141,11 +149,15 @@ public final class EdnHistoryReader {
     }
 
     private static History readText(
-            String name, InputStream in, Optional<Model<?>> model, Optional<ExtraFields> extras, Timeline timeline)
+            String name,
+            InputStream in,
+            Optional<Model<?>> model,
+            Optional<ExtraFields> extras,
+            Optional<Timeline> timeline)
             throws IOException {
         try {
             ByteSource source = new ByteSource(name, Encoding.toUtf8(name, in));
-            HistoryAssembler assembler = new HistoryAssembler(source, model, timeline);
+            HistoryAssembler assembler = new HistoryAssembler(source, model, timeline.orElseGet(Timeline::new));
             EdnScanner scanner = new EdnScanner(source);
             int first = scanner.next();
             if (first == ByteSource.END) {
@@ -157,6 +169,9 @@ public final class EdnHistoryReader {
                 new EdnEvents(scanner, assembler, extras).readAll();
             } else {
                 new LogLines(source, assembler).readAll();
+            }
+            if (timeline.isEmpty()) {
+                assembler.requireInvocations();
             }
             return assembler.history();
         } catch (UncheckedIOException failure) {

@@ -51,6 +51,13 @@ final class HistoryAssembler {
         return missingInvocation == null ? history.build() : history.build().withoutRealTime();
     }
 
+    /** For a reader that has no timeline to say that real time is unknown. */
+    void requireInvocations() {
+        if (missingInvocation != null) {
+            throw missingInvocation;
+        }
+    }
+
     /** How many operations have begun. */
     int size() {
         return history.size();
@@ -85,9 +92,7 @@ final class HistoryAssembler {
         refuseUnreadable(key, source);
         switch (type) {
             case "invoke" -> {
-                if (missingInvocation != null) {
-                    throw missingInvocation;
-                }
+                requireInvocations();
                 invoke(event, process, function);
             }
             case "ok", "fail", "info" -> {

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Writes all anomalies of a history of transactions as text. Stateless. */
+@ApiStatus.Internal
 public final class AnomalySummary {
     private AnomalySummary() {}
 
@@ -22,11 +24,11 @@ public final class AnomalySummary {
         for (AnomalyCount found : result.anomalies()) {
             Anomaly example = found.example();
             String times = found.count() == 1 ? "once" : String.format(Locale.ROOT, "%,d times", found.count());
-            String allowed = result.level().includes(found.violates())
+            String allowed = result.level().includes(found.violatedLevel())
                     ? ""
                     : ", but " + result.level().word() + " allows it";
             String head = example.name() + ", found " + times + ", violates "
-                    + found.violates().word() + allowed + '.';
+                    + found.violatedLevel().word() + allowed + '.';
             paragraphs.add(
                     shown.map(Anomaly::name).equals(Optional.of(example.name()))
                             ? head

@@ -2,6 +2,7 @@ package dev.seaworthy.checker.explain;
 
 import dev.seaworthy.checker.Operation;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An order of operations that could not be extended any further.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param stuck the operation that must come next but does not fit; if there are several, the one that completed first
  * @param blocked all operations that must come next but do not fit
  */
+@ApiStatus.Internal
 public record AttemptedOrder(String start, List<Step> steps, Operation stuck, List<Operation> blocked) {
     /**
      * An operation in the order.

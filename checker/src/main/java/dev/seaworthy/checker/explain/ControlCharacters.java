@@ -1,11 +1,13 @@
 package dev.seaworthy.checker.explain;
 
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The characters that are no text of their own but change the text around them: they steer a terminal, begin lines, or
  * reverse the direction of writing, so that a sentence reads as something else. Stateless.
  */
+@ApiStatus.Internal
 public final class ControlCharacters {
     private ControlCharacters() {}
 

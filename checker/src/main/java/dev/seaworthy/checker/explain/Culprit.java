@@ -1,6 +1,7 @@
 package dev.seaworthy.checker.explain;
 
 import dev.seaworthy.checker.Operation;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An operation of a minimal sub-history.
@@ -9,4 +10,5 @@ import dev.seaworthy.checker.Operation;
  * @param description the operation in words, as in {@code read → 3}
  * @param isOptional whether the contradiction holds even if it is unknown whether and when this operation took effect
  */
+@ApiStatus.Internal
 public record Culprit(Operation operation, String description, boolean isOptional) {}

@@ -2,6 +2,7 @@ package dev.seaworthy.checker.explain;
 
 import dev.seaworthy.checker.Operation;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The prefix of a partition's history that ends with a completion at which no order is possible any more. Operations
@@ -13,6 +14,7 @@ import java.util.List;
  * @param longest a linearization of that shorter prefix, if one was found; operations not yet completed there count as
  *     having an unknown outcome
  */
+@ApiStatus.Internal
 public record FailingPrefix(int operations, Operation last, boolean isShortest, List<Operation> longest) {
     public FailingPrefix {
         longest = List.copyOf(longest);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Renders a verdict as one self-contained HTML file, which needs neither a network nor other files. All statements are
@@ -21,6 +22,7 @@ import java.util.Optional;
  * <p>Everything that comes from the history is escaped, and the page's content security policy allows only its own
  * script.
  */
+@ApiStatus.Internal
 public final class HtmlPage {
     private static final int FAULTS_LISTED_MAX = 4;
 

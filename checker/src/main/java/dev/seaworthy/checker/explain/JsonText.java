@@ -2,8 +2,10 @@ package dev.seaworthy.checker.explain;
 
 import java.util.Collection;
 import java.util.HexFormat;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Writes JSON that is safe inside a script element: it cannot begin a tag or a comment. Not thread-safe. */
+@ApiStatus.Internal
 public final class JsonText {
     private final StringBuilder text = new StringBuilder();
     private boolean needsComma;

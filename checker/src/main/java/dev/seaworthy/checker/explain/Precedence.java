@@ -1,6 +1,7 @@
 package dev.seaworthy.checker.explain;
 
 import dev.seaworthy.checker.Operation;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Two operations whose real-time order the contradiction needs: without it, there would be a linearization.
@@ -8,4 +9,5 @@ import dev.seaworthy.checker.Operation;
  * @param before the operation that completed first
  * @param after the operation invoked after that completion
  */
+@ApiStatus.Internal
 public record Precedence(Operation before, Operation after) {}

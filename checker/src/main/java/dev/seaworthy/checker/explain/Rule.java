@@ -1,6 +1,9 @@
 package dev.seaworthy.checker.explain;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** The kinds of contradictions that have a name. */
+@ApiStatus.Internal
 public enum Rule {
     /** An operation saw a value that was never written. */
     NEVER_WRITTEN("A value that was never written"),

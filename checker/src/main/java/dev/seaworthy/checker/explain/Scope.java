@@ -1,5 +1,7 @@
 package dev.seaworthy.checker.explain;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * How an explanation relates to the whole history.
  *
@@ -8,4 +10,5 @@ package dev.seaworthy.checker.explain;
  * @param isEarliest whether the others are known to have one until the explained violation
  * @param hasRealTime false if the verdict is about serializability, so that no violation is the earliest
  */
+@ApiStatus.Internal
 public record Scope(int partitions, int failing, boolean isEarliest, boolean hasRealTime) {}

@@ -10,7 +10,4 @@
  * <p>This package decides nothing. An explanation always belongs to a checker's verdict, and a checker has confirmed
  * every part that is reported to fail.
  */
-@ApiStatus.Internal
 package dev.seaworthy.checker.explain;
-
-import org.jetbrains.annotations.ApiStatus;

@@ -109,6 +109,7 @@ class EdnHistoryReaderTest {
     void aCompletionNeedsAnInvocation() {
         assertProblem("[" + OK + "]", 1, 2, "process 0 completes :read without an invocation");
         assertProblem(INVOKE + "\n" + OK + "\n" + OK, 3, 1, "process 0 completes :read without an invocation");
+        assertProblem("{:process 0, :type :ok, :f :txn, :value [[:r 1 []]]}", 1, 1, "without an invocation");
         String info = "{:process 0, :type :info, :f :read}";
         assertProblem(INVOKE + "\n" + info + "\n\n" + OK, 4, 1, "without an invocation");
     }

@@ -148,7 +148,7 @@ public record CheckReport(
                     .addObject()
                     .put("name", found.example().name())
                     .put("count", found.count())
-                    .put("violates", found.violates().word())
+                    .put("violates", found.violatedLevel().word())
                     .put("meaning", found.example().meaning().orElseThrow())
                     .put("sentence", found.example().sentence())
                     .putArray("operations");

@@ -104,7 +104,7 @@ public record HistoryCheck(
             Budget own = level == IsolationLevel.STRICT_SERIALIZABLE ? budget : budget.withMemoryMaxBytes(memory);
             IsolationResult found =
                     new IsolationChecker(workers, deadline).check(input.history(), input.model(), level, own);
-            return new Judgment(found.result(), level, Optional.of(found), Optional.empty());
+            return new Judgment(found.checkResult(), level, Optional.of(found), Optional.empty());
         } else if (level != IsolationLevel.STRICT_SERIALIZABLE && level != IsolationLevel.SERIALIZABLE) {
             throw new BadInputException(input.file() + ": " + level.word() + " can be checked only "
                     + (hasTransactions
