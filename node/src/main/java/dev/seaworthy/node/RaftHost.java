@@ -170,12 +170,13 @@ public final class RaftHost implements AutoCloseable {
      * at the one that it advertises when it connects.
      */
     public void addresses(Map<Long, HostPort> ofNodes) {
-        Objects.requireNonNull(ofNodes, "ofNodes");
         addresses(ofNodes, ofNodes);
     }
 
     /** The same with a second address for each host, which is tried if it does not answer at the first. */
     public void addresses(Map<Long, HostPort> ofNodes, Map<Long, HostPort> otherwise) {
+        Objects.requireNonNull(ofNodes, "ofNodes");
+        Objects.requireNonNull(otherwise, "otherwise");
         transport.addresses(ofNodes, otherwise);
     }
 

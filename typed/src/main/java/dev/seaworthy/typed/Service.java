@@ -96,7 +96,7 @@ public final class Service<S> {
     /**
      * The same service with another limit on the time of a call; by default 8 seconds. A call fails when it has not
      * scanned, written or published anything for that long, or has run for 15 times that long. Other commands of its
-     * group wait meanwhile.
+     * group wait meanwhile. While the log still has the commands of release 0.5.0, calls have no timeout.
      *
      * @throws IllegalArgumentException if it is not positive
      */
@@ -108,9 +108,9 @@ public final class Service<S> {
     }
 
     /**
-     * The same service with other limits for {@linkplain ServiceClient#withKey idempotency keys}. By default, a key is
-     * retained for a day, and all keys of a group take at most 64 MiB in memory, or 16 GiB on disk. While they exceed
-     * that, commands with a new key are refused.
+     * The same service with other limits for {@linkplain ServiceClient#withIdempotencyKey idempotency keys}. By
+     * default, a key is retained for a day, and all keys of a group take at most 64 MiB in memory, or 16 GiB on disk.
+     * While they exceed that, commands with a new key are refused.
      *
      * @param time by the leader's wall clock, from 1 ms to 100 years. It applies to the keys that are stored afterwards
      * @param bytesMax a key counts as its reply, twice its own length, and about 200 bytes
@@ -132,11 +132,11 @@ public final class Service<S> {
      * @param bytesMax a message counts as its JSON and about 200 bytes
      * @throws IllegalArgumentException if it is not positive
      */
-    public Service<S> withOutboxBytes(long bytesMax) {
+    public Service<S> withOutboxBytesMax(long bytesMax) {
         if (bytesMax < 1) {
             throw new IllegalArgumentException("an outbox needs a positive size, not " + bytesMax);
         }
-        return new Service<>(type, definition.with(definition.options().withOutboxBytes(bytesMax)), budget);
+        return new Service<>(type, definition.with(definition.options().withOutboxBytesMax(bytesMax)), budget);
     }
 
     /**

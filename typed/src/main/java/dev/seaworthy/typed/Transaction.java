@@ -123,7 +123,7 @@ public interface Transaction {
 
     /**
      * Adds a message to an outbox. It is delivered only if this call succeeds. Its JSON may have 512 KiB; beyond that,
-     * or if the outbox is {@linkplain Service#withOutboxBytes full}, the call is refused.
+     * or if the outbox is {@linkplain Service#withOutboxBytesMax full}, the call is refused.
      *
      * @throws RejectedException before the outbox's {@code since} version
      */
@@ -148,7 +148,8 @@ public interface Transaction {
     /**
      * Who has sent this call: its user if authentication is enabled, otherwise the common name of its certificate. The
      * servers' own handles are {@code root}; on hosts, that needs certificates that name the hosts, or one for all.
-     * Empty in a timer, and for a client with neither.
+     * Empty in a timer, and for a client with neither. Always empty while the log still has the commands of release
+     * 0.5.0; see {@link Service}.
      */
     default Optional<String> caller() {
         return Optional.empty();

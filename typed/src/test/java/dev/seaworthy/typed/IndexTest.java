@@ -176,7 +176,8 @@ class IndexTest {
         command(tx -> tx.put(USERS, 7L, new User("Oslo", 0)));
         driver.clusterVersion = 2;
         code = tx -> tx.find(BY_CITY, "Oslo");
-        Calls repeatable = ServiceClient.of(Calls.class, driver).withKey("k").blocking();
+        Calls repeatable =
+                ServiceClient.of(Calls.class, driver).withIdempotencyKey("k").blocking();
 
         assertThrows(RejectedException.class, repeatable::run);
         step();
@@ -263,6 +264,6 @@ class IndexTest {
 
         assertFails(
                 "switched to outcomes",
-                ServiceClient.of(Runnable.class, driver).withKey("k").blocking()::run);
+                ServiceClient.of(Runnable.class, driver).withIdempotencyKey("k").blocking()::run);
     }
 }

@@ -45,7 +45,7 @@ class OutboxProtocolTest {
     }
 
     private final Driver driver = new Driver(
-            Service.of(Counter.class, Rules::new).withOutboxBytes(500).inMemory());
+            Service.of(Counter.class, Rules::new).withOutboxBytesMax(500).inMemory());
     private final OutboxAdministration relay = driver.client(OutboxAdministration.class);
 
     OutboxProtocolTest() {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.client.HostPlans;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.GroupServer;
 import java.net.ServerSocket;
@@ -121,7 +122,9 @@ class HostPlansTest {
         LongStream.rangeClosed(1, GROUPS)
                 .forEach(id -> assertNotEquals(
                         2, cluster.client.group(id).status().join().leaderId()));
+        assertEquals(0, cluster.client.plans().drainLeaders(2).join());
         run("host resume 2").expect(0);
+        cluster.client.plans().undrainLeaders(2).join();
     }
 
     /** No other host has the new address in its list, also after its restart. */
@@ -151,6 +154,12 @@ class HostPlansTest {
         await(() -> !hosts().at("/3/reachable").asBoolean());
         run("host replace 1 --no-wait").expect(0);
         assertTrue(run("host list").expect(0).out().contains("0 of 9 moves are done"));
+        HostPlans dryRun = cluster.client.plans().dryRun();
+        assertThrows(IllegalStateException.class, dryRun::cancel);
+        assertThrows(IllegalStateException.class, () -> dryRun.undrain(1));
+        assertThrows(IllegalStateException.class, () -> dryRun.drainLeaders(1));
+        assertThrows(IllegalArgumentException.class, () -> dryRun.withMovesMax(0));
+        assertEquals(9, dryRun.progress().join().orElseThrow().movesPlanned());
         run("host cancel").expect(0);
         assertEquals(Optional.empty(), cluster.client.plans().progress().join());
 

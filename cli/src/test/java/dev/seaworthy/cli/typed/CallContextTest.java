@@ -78,13 +78,16 @@ class CallContextTest {
     void idempotencyKeyBelongsToItsCallerOnlyIfTheRulesHaveReadThat() {
         ServiceTest<Context> test = ServiceTest.of(Rules.SERVICE);
         for (int i = 0; i < 2; i++) {
-            assertEquals("ann", test.clientOf("ann").withKey("1").blocking().sign());
+            assertEquals(
+                    "ann",
+                    test.clientOf("ann").withIdempotencyKey("1").blocking().sign());
         }
         assertThrows(
-                CallFailedException.class, test.clientOf("bob").withKey("1").blocking()::sign);
+                CallFailedException.class,
+                test.clientOf("bob").withIdempotencyKey("1").blocking()::sign);
 
-        assertEquals(1, test.clientOf("ann").withKey("2").blocking().count(false));
-        assertEquals(1, test.clientOf("bob").withKey("2").blocking().count(false));
+        assertEquals(1, test.clientOf("ann").withIdempotencyKey("2").blocking().count(false));
+        assertEquals(1, test.clientOf("bob").withIdempotencyKey("2").blocking().count(false));
     }
 
     @Test
@@ -98,7 +101,7 @@ class CallContextTest {
         ServiceClient<Context> client =
                 ServiceTest.of(Rules.SERVICE.withTracer(tracer)).client().withTracer(tracer);
 
-        client.withKey("1").blocking().count(false);
+        client.withIdempotencyKey("1").blocking().count(false);
         assertThrows(RejectedException.class, () -> client.blocking().count(true));
         client.blocking().whoAmI();
 

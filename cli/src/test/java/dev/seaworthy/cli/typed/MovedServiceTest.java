@@ -118,7 +118,7 @@ class MovedServiceTest {
     static void saveEveryKind() throws IOException {
         for (Kind kind : Kind.values()) {
             try (Deployment old = new Deployment(kind, backups.resolve("old-" + kind), 1, Rules.SERVICE)) {
-                old.client(Shop.class).withKey("first").blocking().order("tea");
+                old.client(Shop.class).withIdempotencyKey("first").blocking().order("tea");
                 old.client(Shop.class).blocking().order("milk".repeat(100_000));
                 save(backupOf(kind), old.endpoints(), kind.hasHosts() ? 1 : 0);
             }
@@ -180,7 +180,7 @@ class MovedServiceTest {
         } else {
             client.subscribe(Shop.ORDERED, events::add).started().join();
         }
-        assertEquals(1, client.withKey("first").blocking().order("tea"));
+        assertEquals(1, client.withIdempotencyKey("first").blocking().order("tea"));
         assertEquals(3, client.blocking().order("ice"));
         assertEquals(List.of(3L, -3L), List.of(events.take(), events.take()));
         assertTrue(client.blocking().cancel(2));

@@ -91,7 +91,7 @@ class OutboxTest {
 
     @Test
     void fullOutboxRefusesCallsUntilItIsEmptied() {
-        ServiceTest<Mails> test = ServiceTest.of(MailRules.SERVICE.withOutboxBytes(30_000));
+        ServiceTest<Mails> test = ServiceTest.of(MailRules.SERVICE.withOutboxBytesMax(30_000));
         assertThrows(RejectedException.class, () -> test.service().send(-1));
         List<Long> accepted = new ArrayList<>();
 

@@ -32,8 +32,8 @@ class SeatingTest {
     void repeatedRequestBooksOnce() {
         ServiceClient<Seating> client = ServiceTest.of(Seating.Rules.SERVICE).client();
 
-        long id = client.withKey("order 17").blocking().book("ann", 4);
-        assertEquals(id, client.withKey("order 17").blocking().book("ann", 4));
+        long id = client.withIdempotencyKey("order 17").blocking().book("ann", 4);
+        assertEquals(id, client.withIdempotencyKey("order 17").blocking().book("ann", 4));
 
         assertEquals(List.of(id), client.blocking().idsOf("ann"));
     }
@@ -101,7 +101,7 @@ class SeatingTest {
             for (int i = 0; i < 5; i++) {
                 old.blocking().bookSeats("bob", 4_000);
             }
-            long first = old.withKey("order").blocking().book("ann", 1);
+            long first = old.withIdempotencyKey("order").blocking().book("ann", 1);
             for (int id : ServiceProcesses.IDS) {
                 cluster.deploy(id, indexed);
             }
@@ -117,7 +117,10 @@ class SeatingTest {
 
             assertEquals(
                     first,
-                    cluster.client(Seating.class).withKey("order").blocking().book("ann", 1));
+                    cluster.client(Seating.class)
+                            .withIdempotencyKey("order")
+                            .blocking()
+                            .book("ann", 1));
             assertEquals(ids, bookings.idsOf("ann"));
             assertEquals(20_000, bookings.idsOf("bob").size());
         }

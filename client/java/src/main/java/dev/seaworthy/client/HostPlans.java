@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Moves the replicas of a cluster of hosts as a whole; get it from {@link GroupClient#plans}. A <i>plan</i> empties
@@ -25,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
  * release 0.6.0. Immutable and thread safe.
  */
 public final class HostPlans {
+    private static final int MOVES_CEILING = 1_000;
+
     private final ClientRequests catalog;
     private final Duration timeout;
     private final PlanRequest options;
@@ -36,7 +39,12 @@ public final class HostPlans {
      * @param replicasAfter the replicas that each host will have, by node id
      * @param criticalGroups how many groups the loss of one zone would then stop
      */
-    public record Plan(int moves, Map<Long, Integer> replicasAfter, int criticalGroups) {}
+    public record Plan(int moves, Map<Long, Integer> replicasAfter, int criticalGroups) {
+        /** Copies the map. */
+        public Plan {
+            replicasAfter = Collections.unmodifiableMap(new TreeMap<>(replicasAfter));
+        }
+    }
 
     /**
      * How far a plan is. Immutable.
@@ -44,7 +52,12 @@ public final class HostPlans {
      * @param movesPlanned an estimate, which includes those that are done
      * @param movingGroups those that move now
      */
-    public record Progress(int movesPlanned, int movesDone, List<Long> movingGroups) {}
+    public record Progress(int movesPlanned, int movesDone, List<Long> movingGroups) {
+        /** Copies the list. */
+        public Progress {
+            movingGroups = List.copyOf(movingGroups);
+        }
+    }
 
     HostPlans(ClientRequests catalog, Duration timeout, PlanRequest options) {
         this.catalog = catalog;
@@ -52,14 +65,25 @@ public final class HostPlans {
         this.options = options;
     }
 
-    /** A view whose plans are only computed. */
+    /**
+     * A view whose plans are only computed. Its methods that change something without a plan, such as {@link #cancel},
+     * throw {@link IllegalStateException}.
+     */
     public HostPlans dryRun() {
         return new HostPlans(
                 catalog, timeout, options.toBuilder().setDryRun(true).build());
     }
 
-    /** A view whose plans move at most so many groups at a time, from 1 to 1,000; by default 32. */
+    /**
+     * A view whose plans move at most so many groups at a time; by default 32.
+     *
+     * @throws IllegalArgumentException unless it is from 1 to 1,000
+     */
     public HostPlans withMovesMax(int groups) {
+        if (groups < 1 || groups > MOVES_CEILING) {
+            throw new IllegalArgumentException(
+                    "a plan moves 1 to " + MOVES_CEILING + " groups at a time, not " + groups);
+        }
         return new HostPlans(
                 catalog, timeout, options.toBuilder().setMovesMax(groups).build());
     }
@@ -95,7 +119,7 @@ public final class HostPlans {
         return catalog.call(GroupsGrpc.getPlanMethod(), request, RetryPolicy.WRITE, timeout, plan -> {
             Map<Long, Integer> loads = new TreeMap<>();
             plan.getLoadsList().forEach(it -> loads.put(it.getNode(), it.getAfter()));
-            return new Plan(plan.getMoves(), Collections.unmodifiableMap(loads), plan.getCriticalGroups());
+            return new Plan(plan.getMoves(), loads, plan.getCriticalGroups());
         });
     }
 
@@ -108,12 +132,12 @@ public final class HostPlans {
                 timeout,
                 hosts -> Optional.of(hosts.getPlan())
                         .filter(any -> hosts.hasPlan())
-                        .map(it -> new Progress(
-                                it.getMovesPlanned(), it.getMovesDone(), List.copyOf(it.getMovingGroupsList()))));
+                        .map(it -> new Progress(it.getMovesPlanned(), it.getMovesDone(), it.getMovingGroupsList())));
     }
 
     /** Ends the plan. Moves that have begun go on, and drained hosts stay drained. */
     public CompletableFuture<Void> cancel() {
+        refuseDryRun("cancel");
         return catalog.call(
                 GroupsGrpc.getCancelPlanMethod(),
                 CancelPlanRequest.getDefaultInstance(),
@@ -124,26 +148,40 @@ public final class HostPlans {
 
     /** Lets a drained host get new groups again. Only a {@link #rebalance} moves existing ones to it. */
     public CompletableFuture<Void> undrain(long nodeId) {
+        refuseDryRun("undrain");
         HostRequest request = HostRequest.newBuilder().setNode(nodeId).build();
         return catalog.call(GroupsGrpc.getUndrainMethod(), request, RetryPolicy.WRITE, timeout, done -> null);
     }
 
     /**
-     * Makes a host give away its leaderships until its next start, or ends that. Repeat it until the result is 0, and
-     * then restart the host.
+     * Makes a host give away its leaderships until its next start. Repeat it until the result is 0, and then restart
+     * the host.
      *
      * @return how many groups with another voter it still leads
      */
-    public CompletableFuture<Integer> drainLeaders(long nodeId, boolean drains) {
+    public CompletableFuture<Integer> drainLeaders(long nodeId) {
+        refuseDryRun("drainLeaders");
+        return setDrainsLeaders(nodeId, true, DrainLeadersResponse::getLeaders);
+    }
+
+    /** Ends {@link #drainLeaders} without a restart, so that the host takes leaderships again. */
+    public CompletableFuture<Void> undrainLeaders(long nodeId) {
+        refuseDryRun("undrainLeaders");
+        return setDrainsLeaders(nodeId, false, done -> null);
+    }
+
+    private <T> CompletableFuture<T> setDrainsLeaders(
+            long nodeId, boolean drains, Function<DrainLeadersResponse, T> result) {
         DrainLeadersRequest request = DrainLeadersRequest.newBuilder()
                 .setNode(nodeId)
                 .setResume(!drains)
                 .build();
-        return catalog.call(
-                GroupsGrpc.getDrainLeadersMethod(),
-                request,
-                RetryPolicy.IDEMPOTENT_WRITE,
-                timeout,
-                DrainLeadersResponse::getLeaders);
+        return catalog.call(GroupsGrpc.getDrainLeadersMethod(), request, RetryPolicy.IDEMPOTENT_WRITE, timeout, result);
+    }
+
+    private void refuseDryRun(String method) {
+        if (options.getDryRun()) {
+            throw new IllegalStateException(method + " has no dry run; call it without dryRun()");
+        }
     }
 }

@@ -24,7 +24,7 @@ enum HelloReply {
     UNDECIDED(
             13,
             "it cannot change the members now: it reaches no leader or, as a host of many groups, waits for"
-                    + " 'seaworthy member add --group 0'"),
+                    + " 'seaworthy host add'"),
     UNKNOWN(255, "for a reason that this release does not know");
 
     private final int code;

@@ -348,7 +348,7 @@ public final class GroupServer implements AutoCloseable {
         return pages.collector();
     }
 
-    /** Like {@link RaftServer#checkReadiness}, for this host. */
+    /** Like {@link RaftServer#checkReadiness}, for this host, but without the linearizable read. */
     public Map<String, String> checkReadiness() {
         return failures(pages::readiness);
     }

@@ -206,6 +206,8 @@ public final class GroupServerBuilder {
      * Should be the same on all hosts. If raised, {@link #start} requires a heap of 32 times this size, and
      * {@link #options} with an election timeout of 125 ms per MiB and memory for 12 such commands. The default options
      * suffice for 4 MiB. {@link Limits#entryBytesMax} is raised as needed.
+     *
+     * @throws IllegalArgumentException if it is out of that range
      */
     public GroupServerBuilder maxRequestBytes(int bytes) {
         settings.setRequestBytesMax(bytes, REQUEST_BYTES_CEILING);
@@ -311,7 +313,7 @@ public final class GroupServerBuilder {
      * for writes, queries, checkpoints, transfers, and for opening and closing. Each starts further threads while calls
      * block, by default up to 1,024. With a lower bound, groups whose calls block can delay the others.
      *
-     * @param perPool at least 2
+     * @throws IllegalArgumentException if it is less than 2
      */
     public GroupServerBuilder databaseThreadsMax(int perPool) {
         require(perPool >= 2, "a pool needs at least 2 threads, not " + perPool);

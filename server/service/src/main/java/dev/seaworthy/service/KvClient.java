@@ -130,8 +130,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Asks for the hosts of the cluster that none of the endpoints reaches. The methods that take an endpoint accept
-     * these, too. Needs no quorum, and never fails.
+     * Asks for the hosts of the cluster that none of the endpoints reaches. The methods that take an endpoint connect
+     * to any such address, with this client's credentials. Needs no quorum, and never fails.
      *
      * @return empty also for members, for hosts that have not registered their addresses, and if no host answers
      */

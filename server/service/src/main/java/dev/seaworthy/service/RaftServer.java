@@ -368,7 +368,8 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
     /**
      * The same for {@code /livez}, which does not depend on other members.
      *
-     * @return empty unless the member has halted or is stuck, so that it should be restarted
+     * @return empty unless the member has halted or is stuck, so that it should be restarted; also empty after
+     *     {@link #close}
      */
     public Map<String, String> checkLiveness() {
         return failures(server.ops()::liveness);

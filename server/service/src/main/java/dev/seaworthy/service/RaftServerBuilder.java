@@ -255,6 +255,8 @@ public final class RaftServerBuilder {
      * heap of 32 times this size, and the {@link #electionTimeout} is at least 64 ms per MiB. The
      * {@link #keyValueStore} shares a raised limit: the higher of this one and {@link ApiOptions#maxRequestBytes}
      * applies to both.
+     *
+     * @throws IllegalArgumentException if it is out of that range
      */
     public RaftServerBuilder maxRequestBytes(int bytes) {
         settings.setRequestBytesMax(bytes, ApiOptions.REQUEST_BYTES_CEILING);

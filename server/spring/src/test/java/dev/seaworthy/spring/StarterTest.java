@@ -113,8 +113,8 @@ class StarterTest {
             ServiceClient<Clinic> client = app.<ServiceClient<Clinic>>getBeanProvider(
                             ResolvableType.forClassWithGenerics(ServiceClient.class, Clinic.class))
                     .getObject();
-            assertEquals(1, client.withKey("a").blocking().book("ann"));
-            assertEquals(1, client.withKey("a").blocking().book("ann"));
+            assertEquals(1, client.withIdempotencyKey("a").blocking().book("ann"));
+            assertEquals(1, client.withIdempotencyKey("a").blocking().book("ann"));
             assertThrows(
                     RejectedException.class, () -> app.getBean(Clinic.class).book("ann"));
             assertEquals(

@@ -179,6 +179,15 @@ public final class Definition {
         return requireDeclared(format != null && format.declaration.equals(outbox) ? format : null, outbox);
     }
 
+    /** @throws IllegalArgumentException unless the service has this topic or outbox */
+    public void requireDeclared(Declaration topicOrOutbox) {
+        if (topicOrOutbox instanceof Topic<?> topic) {
+            formatOf(topic);
+        } else {
+            formatOfOutbox(topicOrOutbox);
+        }
+    }
+
     /** What reads the JSON of an outbox's messages. */
     @SuppressWarnings("unchecked") // the format was made for this outbox
     public <M> Function<String, M> decoderOf(Outbox<M> outbox) {

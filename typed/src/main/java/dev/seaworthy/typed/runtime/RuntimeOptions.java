@@ -41,7 +41,7 @@ public record RuntimeOptions(
                 callTimeout, new KeyRetention(time.toMillis(), bytesMax), outboxBytesMax, tracing, tableAccess);
     }
 
-    public RuntimeOptions withOutboxBytes(long bytesMax) {
+    public RuntimeOptions withOutboxBytesMax(long bytesMax) {
         return new RuntimeOptions(callTimeout, keyRetention, bytesMax, tracing, tableAccess);
     }
 

@@ -111,6 +111,7 @@ public final class ServiceTest<S> {
 
     /** All events that were published to a topic so far, in their order. */
     public <E> List<E> events(Topic<E> topic) {
+        ServiceSimulation.definitionOf(service).requireDeclared(topic);
         List<E> events = new ArrayList<>();
         replica.eventsOf(topic.name()).forEach(Caller.decoding(topic, events::add));
         return List.copyOf(events);
@@ -131,6 +132,7 @@ public final class ServiceTest<S> {
      * @param groups gives the test that stands for a group, which may be this one; null for a deleted group
      */
     public void deliver(GroupOutbox<?> outbox, LongFunction<? extends ServiceTest<?>> groups) {
+        ServiceSimulation.definitionOf(service).requireDeclared(outbox);
         relay(outbox, delivery -> {
             ServiceTest<?> target = groups.apply(delivery.target());
             return target != null && (Boolean) target.replica.callAsRelay(delivery.call());

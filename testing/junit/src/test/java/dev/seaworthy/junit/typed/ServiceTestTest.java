@@ -63,7 +63,7 @@ class ServiceTestTest {
     private final ServiceTest<Till> test = ServiceTest.of(Rules.SERVICE.withKeyRetention(HOUR, 2_000));
 
     private long add(String key, long amount) {
-        return test.client().withKey(key).blocking().add(amount);
+        return test.client().withIdempotencyKey(key).blocking().add(amount);
     }
 
     @Test
@@ -76,6 +76,11 @@ class ServiceTestTest {
 
         assertEquals(List.of(start.plus(HOUR), start.plus(HOUR).plus(HOUR)), test.events(Till.RINGS));
         assertEquals(start.plus(Duration.ofMinutes(150)), test.now());
+    }
+
+    @Test
+    void topicOfAnotherServiceIsRefusedInsteadOfEmpty() {
+        assertThrows(IllegalArgumentException.class, () -> test.events(Topic.of("ring", Instant.class)));
     }
 
     @Test
