@@ -59,55 +59,54 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2027-01-06T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
         <slf4j.version>2.0.20</slf4j.version>
-        <logback.version>1.6.8</logback.version>
+        <logback.version>1.6.10</logback.version>
         <leveldbjni.version>1.8</leveldbjni.version>
-        <jackson.version>2.23.0</jackson.version>
-        <netty.version>4.2.21.Final</netty.version>
-        <grpc.version>1.85.1</grpc.version>
-        <!-- The newest generator that is there for every platform; what it writes runs with later libraries. -->
-        <grpc.generator.version>1.82.0</grpc.generator.version>
-        <protobuf.version>3.25.8</protobuf.version>
+        <jackson.version>2.23.1</jackson.version>
+        <netty.version>4.2.22.Final</netty.version>
+        <grpc.version>1.86.0</grpc.version>
+        <protobuf.version>4.37.1</protobuf.version>
+        <!-- Generated code refuses a library older than its generator, and an application may pin gRPC's Protobuf 3. -->
+        <protoc.version>3.25.9</protoc.version>
         <prometheus.version>1.10.0</prometheus.version>
         <!-- Needs no other part of Spring. -->
-        <bcrypt.version>7.2.0</bcrypt.version>
+        <bcrypt.version>7.2.1</bcrypt.version>
         <picocli.version>4.7.7</picocli.version>
         <snakeyaml.version>3.2</snakeyaml.version>
-        <diffutils.version>4.16</diffutils.version>
+        <diffutils.version>4.18</diffutils.version>
         <jacoco.version>0.8.16</jacoco.version>
         <!-- The one that JaCoCo brings. -->
         <asm.version>9.11.1</asm.version>
-        <bytebuddy.version>1.18.17</bytebuddy.version>
+        <bytebuddy.version>1.18.18</bytebuddy.version>
         <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
         <spotbugs.version>4.10.5</spotbugs.version>
-        <rocksdb.version>11.8.1</rocksdb.version>
-        <kotlin.version>2.2.21</kotlin.version>
+        <rocksdb.version>11.14.0</rocksdb.version>
+        <kotlin.version>2.5.0</kotlin.version>
         <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>
         <lincheck.version>3.7</lincheck.version>
         <jqwik.version>1.9.3</jqwik.version>
-        <archunit.version>1.5.0</archunit.version>
-        <postgresql.version>42.7.8</postgresql.version>
-        <japicmp.version>0.27.0</japicmp.version>
-        <json-schema-validator.version>1.5.9</json-schema-validator.version>
+        <archunit.version>1.5.1</archunit.version>
+        <postgresql.version>42.7.15</postgresql.version>
+        <japicmp.version>1.1.0</japicmp.version>
+        <json-schema-validator.version>3.0.9</json-schema-validator.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
-        <clojure.version>1.12.4</clojure.version>
+        <clojure.version>1.12.8</clojure.version>
+        <errorprone.version>2.54.0</errorprone.version>
         <knossos.version>0.3.16</knossos.version>
 
         <!-- Which rules a module keeps. Modules change these; see CONTRIBUTING.md. -->
         <rules.determinism.skip>true</rules.determinism.skip>
         <rules.console.skip>false</rules.console.skip>
 
-        <!-- A check that only the newer Error Prone has; the older one rejects unknown names. -->
-        <errorprone.off.newer/>
-
         <!-- deprecation: our own code uses the types that are deprecated as API (see build/api/README.md).
-             forbiddenapis rejects deprecated JDK APIs instead. -->
-        <javac.lint>all,-deprecation,-processing,-serial</javac.lint>
+             forbiddenapis rejects deprecated JDK APIs instead.
+             this-escape looks at what subclasses outside the package could see; our classes are final. -->
+        <javac.lint>all,-deprecation,-processing,-serial,-this-escape</javac.lint>
 
         <!-- Tests end before the JVM's second compiler has paid for itself. Profiles with long runs leave this empty. -->
         <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -198,6 +197,13 @@
                 <groupId>io.grpc</groupId>
                 <artifactId>grpc-bom</artifactId>
                 <version>${grpc.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-bom</artifactId>
+                <version>${protobuf.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
@@ -342,7 +348,7 @@
                 <version>${json-schema-validator.version}</version>
                 <exclusions>
                     <exclusion>
-                        <groupId>com.fasterxml.jackson.dataformat</groupId>
+                        <groupId>tools.jackson.dataformat</groupId>
                         <artifactId>jackson-dataformat-yaml</artifactId>
                     </exclusion>
                 </exclusions>
@@ -372,7 +378,7 @@
         <dependency>
             <groupId>com.google.errorprone</groupId>
             <artifactId>error_prone_annotations</artifactId>
-            <version>2.50.0</version>
+            <version>${errorprone.version}</version>
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -403,7 +409,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.4.0</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -424,12 +430,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.6.1</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <enableAssertions>true</enableAssertions>
-                        <!-- LevelDB comes through JNI, which newer JDKs announce on stderr unless told. Huge pages,
+                        <!-- LevelDB comes through JNI, which the JDK announces on stderr unless told. Huge pages,
                              which only Linux has, save a fifth of a simulation's time in a virtual machine. -->
-                        <argLine>-Dfile.encoding=UTF-8 -Xshare:auto --enable-native-access=ALL-UNNAMED
+                        <argLine>-Xshare:auto --enable-native-access=ALL-UNNAMED
                             -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
                             -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -Dseaworthy.fork=${surefire.forkNumber}
                             ${test.compiler}</argLine>
@@ -448,7 +454,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.5.0</version>
+                    <version>3.5.1</version>
                     <executions>
                         <execution>
                             <id>default-jar</id>
@@ -465,22 +471,22 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.9.0</version>
+                    <version>3.11.0</version>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -489,7 +495,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.3</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>tools</id>
@@ -499,12 +505,12 @@
                         <configuration>
                             <rules>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
-                                    <message>Seaworthy is built with JDK 17 or newer.</message>
+                                    <version>[25,)</version>
+                                    <message>Seaworthy is built with JDK 25 or newer.</message>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[3.9,)</version>
-                                    <message>Seaworthy is built with Maven 3.9 or newer: ./mvnw brings it.</message>
+                                    <version>[3.10,)</version>
+                                    <message>Seaworthy is built with Maven 3.10 or newer: ./mvnw brings it.</message>
                                 </requireMavenVersion>
                             </rules>
                         </configuration>
@@ -516,7 +522,7 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.11.0</version>
+                <version>3.12.0</version>
                 <configuration>
                     <lineEndings>PRESERVE</lineEndings>
                     <java>
@@ -690,7 +696,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-source-plugin</artifactId>
-                        <version>3.3.1</version>
+                        <version>3.5.0</version>
                         <executions>
                             <execution>
                                 <goals>
@@ -724,7 +730,7 @@
                     <plugin>
                         <groupId>org.cyclonedx</groupId>
                         <artifactId>cyclonedx-maven-plugin</artifactId>
-                        <version>2.9.1</version>
+                        <version>2.9.3</version>
                         <executions>
                             <execution>
                                 <phase>package</phase>
@@ -780,7 +786,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-antrun-plugin</artifactId>
-                        <version>3.1.0</version>
+                        <version>3.2.0</version>
                         <executions>
                             <execution>
                                 <phase>package</phase>
@@ -807,7 +813,7 @@
                     <plugin>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>flatten-maven-plugin</artifactId>
-                        <version>1.8.0</version>
+                        <version>1.10.2</version>
                         <executions>
                             <execution>
                                 <phase>process-resources</phase>
@@ -841,31 +847,6 @@
                     </plugin>
                 </plugins>
             </build>
-        </profile>
-
-        <!-- Error Prone 2.42.0 is the last that loads on JDK 17. -->
-        <profile>
-            <id>jdk-17</id>
-            <activation>
-                <jdk>[17,21)</jdk>
-            </activation>
-            <properties>
-                <errorprone.version>2.42.0</errorprone.version>
-            </properties>
-        </profile>
-        <profile>
-            <id>jdk-21</id>
-            <activation>
-                <jdk>[21,)</jdk>
-            </activation>
-            <properties>
-                <errorprone.version>2.50.0</errorprone.version>
-                <!-- ExposedPrivateType: property methods and their private records live in one test class. -->
-                <errorprone.off.newer>-Xep:ExposedPrivateType:OFF</errorprone.off.newer>
-                <!-- this-escape looks at what subclasses outside the package could see; our classes are final.
-                     deprecation: as in the default value. -->
-                <javac.lint>all,-deprecation,-processing,-serial,-this-escape</javac.lint>
-            </properties>
         </profile>
 
         <!-- -Plint: Spotless and Error Prone, whose warnings fail the build as javac's do. -->
@@ -941,7 +922,8 @@
                                      NonApiType: a parameter of type TreeMap says that its order matters.
                                      ByteBufferBackingArray: our codecs own the heap buffers they unwrap.
                                      OperatorPrecedence: asks for parentheses in the bit arithmetic of digests and codecs.
-                                     ArrayRecordComponent: records carry payloads as byte[], and say who owns them. -->
+                                     ArrayRecordComponent: records carry payloads as byte[], and say who owns them.
+                                     ExposedPrivateType: property methods and their private records live in one test class. -->
                                 <arg>-Xep:EffectivelyPrivate:OFF</arg>
                                 <arg>-Xep:MissingSummary:OFF</arg>
                                 <arg>-Xep:InvalidParam:OFF</arg>
@@ -955,7 +937,7 @@
                                 <arg>-Xep:BooleanLiteral:OFF</arg>
                                 <arg>-Xep:NonApiType:OFF</arg>
                                 <arg>-Xep:ByteBufferBackingArray:OFF</arg>
-                                <arg>${errorprone.off.newer}</arg>
+                                <arg>-Xep:ExposedPrivateType:OFF</arg>
                             </compilerArgs>
                         </configuration>
                         <dependencies>

@@ -2,7 +2,7 @@
 rem The seaworthy command for Windows. In a checkout, it builds itself on first use and whenever a source file or
 rem MAVEN_ARGS has changed. When installed, it uses the jars in the lib folder next to it.
 rem
-rem   JAVA_HOME             the JDK to use, 17 or newer; default: the java on the PATH
+rem   JAVA_HOME             the JDK to use, 25 or newer; default: the java on the PATH
 rem   SEAWORTHY_JAVA_OPTS   additional JVM options
 rem   SEAWORTHY_CLASSPATH   classes to add after the command's own, such as your state machine
 rem
@@ -12,12 +12,12 @@ set "sw_home=%~dp0."
 set "sw_java=java.exe"
 if defined JAVA_HOME set "sw_java=%JAVA_HOME:"=%\bin\java.exe"
 
-rem The output is, for example: openjdk full version "17.0.15+6"
+rem The output is, for example: openjdk full version "25.0.3+9-LTS"
 set sw_version=0
 for /f "tokens=4 delims=.+- " %%v in ('call "%sw_java%" -fullversion 2^>^&1') do set sw_version=%%v
 set sw_version=%sw_version:"=%
 set /a sw_version=sw_version
-if %sw_version% lss 17 goto no_java
+if %sw_version% lss 25 goto no_java
 
 set "sw_jars=%sw_home%\lib"
 set sw_sources=
@@ -50,7 +50,7 @@ set sw_early=-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider
 set sw_tls=-XX:CompileCommand=quiet "%sw_early%.GHASH::*,0.005" "%sw_early%.CounterMode::*,0.005"
 if "%~1"=="node" set sw_jvm=%sw_jvm% %sw_tls% -Dkeystore.pkcs12.keyPbeIterationCount=1
 set sw_jvm=%sw_jvm% -Dfile.encoding=UTF-8 -ea:dev.seaworthy... -XX:-OmitStackTraceInFastThrow -XX:+EnableDynamicAgentLoading
-if %sw_version% geq 24 set sw_jvm=%sw_jvm% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+set sw_jvm=%sw_jvm% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 set "sw_path=%sw_jars%\*"
 if defined SEAWORTHY_CLASSPATH set "sw_path=%sw_path%;%SEAWORTHY_CLASSPATH%"
 
@@ -71,7 +71,7 @@ if defined sw_page chcp %sw_page% >nul <nul
 exit /b
 
 :no_java
->&2 echo seaworthy: JDK 17 or newer required, but "%sw_java%" is missing or older: put java on the PATH or set JAVA_HOME
+>&2 echo seaworthy: JDK 25 or newer required, but "%sw_java%" is missing or older: put java on the PATH or set JAVA_HOME
 exit /b 70
 
 :build_failed

@@ -192,7 +192,7 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>license-maven-plugin</artifactId>
-                <version>2.7.1</version>
+                <version>2.11.0</version>
                 <executions>
                     <execution>
                         <phase>${notices.phase}</phase>
@@ -252,7 +252,7 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-assembly-plugin</artifactId>
-                        <version>3.7.1</version>
+                        <version>3.8.0</version>
                         <executions>
                             <execution>
                                 <phase>package</phase>

@@ -5,7 +5,7 @@
 #
 # Not Alpine and not distroless: the library of LevelDB needs glibc and libstdc++.
 
-FROM eclipse-temurin:17-jdk-jammy AS build
+FROM eclipse-temurin:25-jdk-noble AS build
 WORKDIR /src
 COPY . .
 RUN ./mvnw -q -B -Dquick -Dnotices.phase=prepare-package package -pl cli -am \
@@ -17,7 +17,7 @@ RUN ./mvnw -q -B -Dquick -Dnotices.phase=prepare-package package -pl cli -am \
     && cp seaworthy LICENSE /opt/seaworthy/ \
     && chmod -R a+rX /opt/seaworthy
 
-FROM eclipse-temurin:17-jre-jammy
+FROM eclipse-temurin:25-jre-noble
 # For the health check.
 RUN apt-get update \
     && apt-get install -y --no-install-recommends curl \

@@ -8,7 +8,7 @@ on:
   workflow_dispatch:
     inputs:
       all:
-        description: Run all tests on both JDKs, as for a release
+        description: Run all tests, as for a release
         type: boolean
         default: false
 
@@ -38,17 +38,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
+          java-version: 25
       - name: Install micromamba, for the JDK that runs under Wine
         if: inputs.all || github.ref_type == 'tag'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - name: Check
-        run: SEAWORTHY_JDK25="$JAVA_HOME_25_X64" .ci/run ${{ (inputs.all || github.ref_type == 'tag') && '--all' || '' }}
+        run: .ci/run ${{ (inputs.all || github.ref_type == 'tag') && '--all' || '' }}
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v5
@@ -72,7 +69,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - name: Install the runtime of LevelDB's library
         if: runner.os == 'Windows'
         run: choco install vcredist2010 --yes --no-progress

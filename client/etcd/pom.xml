@@ -22,6 +22,10 @@
     </properties>
 
     <dependencies>
+        <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+        </dependency>
         <!-- Users get no jars that are empty, unused or only annotations. So that each has to be excluded once,
              grpc-api comes only through this dependency, and Guava only through the next. -->
         <dependency>
@@ -83,17 +87,17 @@
             <plugin>
                 <groupId>io.github.ascopes</groupId>
                 <artifactId>protobuf-maven-plugin</artifactId>
-                <version>3.10.2</version>
+                <version>5.1.14</version>
                 <configuration>
-                    <protocVersion>${protobuf.version}</protocVersion>
-                    <binaryMavenPlugins>
-                        <binaryMavenPlugin>
+                    <protoc>${protoc.version}</protoc>
+                    <plugins>
+                        <plugin kind="binary-maven">
                             <groupId>io.grpc</groupId>
                             <artifactId>protoc-gen-grpc-java</artifactId>
-                            <version>${grpc.generator.version}</version>
+                            <version>${grpc.version}</version>
                             <options>@generated=omit</options>
-                        </binaryMavenPlugin>
-                    </binaryMavenPlugins>
+                        </plugin>
+                    </plugins>
                 </configuration>
                 <executions>
                     <execution>

@@ -138,7 +138,6 @@
         <dependency>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java-util</artifactId>
-            <version>${protobuf.version}</version>
             <scope>test</scope>
             <exclusions>
                 <exclusion>

@@ -14,10 +14,10 @@
 
     <properties>
         <module.name>dev.seaworthy.spring</module.name>
-        <!-- The oldest that is supported, with its Logback and Micrometer. An application's own versions replace them. -->
-        <spring-boot.version>3.4.1</spring-boot.version>
-        <logback.version>1.5.12</logback.version>
-        <micrometer.version>1.14.2</micrometer.version>
+        <!-- The oldest that reads classes of Java 25, with its Logback and Micrometer. An application's own versions replace them. -->
+        <spring-boot.version>3.4.4</spring-boot.version>
+        <logback.version>1.5.18</logback.version>
+        <micrometer.version>1.14.5</micrometer.version>
     </properties>
 
     <dependencies>
@@ -51,7 +51,7 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-health</artifactId>
-            <version>4.0.0</version>
+            <version>4.2.1</version>
             <scope>provided</scope>
             <exclusions>
                 <exclusion>
@@ -69,7 +69,7 @@
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
-            <version>1.0.0</version>
+            <version>1.0.1</version>
             <scope>provided</scope>
         </dependency>
         <dependency>

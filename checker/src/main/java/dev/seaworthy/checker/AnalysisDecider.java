@@ -25,16 +25,19 @@ record AnalysisDecider(PartitionDecider search) implements PartitionDecider {
         Analysis analysis = needed > limits.memoryMaxBytes()
                 ? new Analysis.Skipped(ResultMessages.needsMemory(needed, limits, partition))
                 : source.analyze(partition.operations(), () -> partition.failed(model));
-        if (analysis instanceof Analysis.Refuted refuted) {
-            return PartitionResult.notLinearizable(NAME, Conflict.of(partition.key(), refuted.anomaly()), 0);
-        } else if (analysis instanceof Analysis.Ordered ordered) {
-            int[] order = ordered.order().stream().mapToInt(Operation::index).toArray();
-            return partition.verify(model, PartitionResult.linearizable(NAME, order, 0));
-        } else if (analysis instanceof Analysis.Reduced reduced) {
-            return searchReduced(partition, model, reduced, visitedMax, limits);
-        }
-        return search.decide(partition, model, visitedMax, limits)
-                .withRemark("the faster algorithm was skipped: " + ((Analysis.Skipped) analysis).reason());
+        return switch (analysis) {
+            case Analysis.Refuted refuted ->
+                PartitionResult.notLinearizable(NAME, Conflict.of(partition.key(), refuted.anomaly()), 0);
+            case Analysis.Ordered ordered -> {
+                int[] order =
+                        ordered.order().stream().mapToInt(Operation::index).toArray();
+                yield partition.verify(model, PartitionResult.linearizable(NAME, order, 0));
+            }
+            case Analysis.Reduced reduced -> searchReduced(partition, model, reduced, visitedMax, limits);
+            case Analysis.Skipped skipped ->
+                search.decide(partition, model, visitedMax, limits)
+                        .withRemark("the faster algorithm was skipped: " + skipped.reason());
+        };
     }
 
     private PartitionResult searchReduced(

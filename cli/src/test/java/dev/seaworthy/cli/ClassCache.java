@@ -108,8 +108,7 @@ public final class ClassCache implements LauncherSessionListener {
             System.err.println("The class cache was not created; see the logs in " + folder);
             return List.of(FIRST_COMPILER_ONLY);
         }
-        String quiet = Runtime.version().feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off -Xlog:aot*=off";
-        return List.of(FIRST_COMPILER_ONLY, '"' + archive.replace('\\', '/') + '"', quiet);
+        return List.of(FIRST_COMPILER_ONLY, '"' + archive.replace('\\', '/') + '"', "-Xlog:cds*=off -Xlog:aot*=off");
     }
 
     private static boolean succeeds(Path log, String classPath, String... arguments)

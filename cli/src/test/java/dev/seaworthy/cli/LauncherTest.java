@@ -36,10 +36,10 @@ class LauncherTest {
         script("jdk/bin/java", """
                 case $* in
                     *StartupTraining*) [ ! -f "${0%/*}/busy" ] ;;
-                    *-Xshare:dump*) for last; do :; done; echo classes >"${last#*=}" ;;
+                    *AOTMode=create*) for last; do :; done; echo classes >"${last#*=}" ;;
                     *) echo "$*" ;;
                 esac""");
-        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17\"\n");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
     }
 
     @Test
@@ -65,7 +65,7 @@ class LauncherTest {
     @Test
     void failedCacheIsCreatedAtOnceForAUserWhoWaits() throws Exception {
         failToCreateTheCache();
-        assertTrue(launch("", "wait").contains("-XX:SharedArchiveFile="));
+        assertTrue(launch("", "wait").contains("-XX:AOTCache="));
     }
 
     @Test
@@ -80,12 +80,21 @@ class LauncherTest {
         assertEquals("classes\n", Files.readString(archive));
     }
 
+    @Test
+    void olderJdkIsRefusedBeforeABuild() throws Exception {
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"21.0.4\"\n");
+        assertEquals(
+                "seaworthy: JDK 25 or newer required, but " + home.resolve("jdk/bin/java")
+                        + " is version 21: install a newer one, and set JAVA_HOME to it\n",
+                launch("", "off"));
+    }
+
     private Path failToCreateTheCache() throws Exception {
         Files.createDirectory(home.resolve("lib"));
         Path busy = Files.createFile(home.resolve("jdk/bin/busy"));
         assertTrue(launch("", "wait").contains("the class cache was not created"));
         Files.delete(busy);
-        return home.resolve("cache/jdk-17");
+        return home.resolve("cache/jdk-25");
     }
 
     /** Also waits for the launcher's background processes, which inherit the pipe as descriptor 3. */

@@ -46,28 +46,25 @@ public final class AuthCodec {
     private AuthCodec() {}
 
     public static Encoder write(Encoder out, AuthCommand command) {
-        if (command instanceof AuthCommand.Enable enable) {
-            return out.writeByte(ENABLE).writeSizedBytes(enable.secret());
-        } else if (command instanceof AuthCommand.AddUser add) {
-            return out.writeByte(ADD_USER).writeText(add.name()).writeText(add.passwordHash());
-        } else if (command instanceof AuthCommand.ChangePassword change) {
-            return out.writeByte(CHANGE_PASSWORD).writeText(change.name()).writeText(change.passwordHash());
-        } else if (command instanceof AuthCommand.DeleteUser delete) {
-            return out.writeByte(DELETE_USER).writeText(delete.name());
-        } else if (command instanceof AuthCommand.GrantRole grant) {
-            return out.writeByte(GRANT_ROLE).writeText(grant.user()).writeText(grant.role());
-        } else if (command instanceof AuthCommand.RevokeRole revoke) {
-            return out.writeByte(REVOKE_ROLE).writeText(revoke.user()).writeText(revoke.role());
-        } else if (command instanceof AuthCommand.AddRole add) {
-            return out.writeByte(ADD_ROLE).writeText(add.name());
-        } else if (command instanceof AuthCommand.DeleteRole delete) {
-            return out.writeByte(DELETE_ROLE).writeText(delete.name());
-        } else if (command instanceof AuthCommand.GrantPermission grant) {
-            return write(out.writeByte(GRANT_PERMISSION).writeText(grant.role()), grant.permission());
-        } else if (command instanceof AuthCommand.RevokePermission revoke) {
-            return out.writeByte(REVOKE_PERMISSION).writeText(revoke.role()).writeRange(revoke.keys());
-        }
-        return out.writeByte(DISABLE);
+        return switch (command) {
+            case AuthCommand.Enable enable -> out.writeByte(ENABLE).writeSizedBytes(enable.secret());
+            case AuthCommand.AddUser add ->
+                out.writeByte(ADD_USER).writeText(add.name()).writeText(add.passwordHash());
+            case AuthCommand.ChangePassword change ->
+                out.writeByte(CHANGE_PASSWORD).writeText(change.name()).writeText(change.passwordHash());
+            case AuthCommand.DeleteUser delete -> out.writeByte(DELETE_USER).writeText(delete.name());
+            case AuthCommand.GrantRole grant ->
+                out.writeByte(GRANT_ROLE).writeText(grant.user()).writeText(grant.role());
+            case AuthCommand.RevokeRole revoke ->
+                out.writeByte(REVOKE_ROLE).writeText(revoke.user()).writeText(revoke.role());
+            case AuthCommand.AddRole add -> out.writeByte(ADD_ROLE).writeText(add.name());
+            case AuthCommand.DeleteRole delete -> out.writeByte(DELETE_ROLE).writeText(delete.name());
+            case AuthCommand.GrantPermission grant ->
+                write(out.writeByte(GRANT_PERMISSION).writeText(grant.role()), grant.permission());
+            case AuthCommand.RevokePermission revoke ->
+                out.writeByte(REVOKE_PERMISSION).writeText(revoke.role()).writeRange(revoke.keys());
+            case AuthCommand.Disable _ -> out.writeByte(DISABLE);
+        };
     }
 
     private static Encoder write(Encoder out, Permission permission) {

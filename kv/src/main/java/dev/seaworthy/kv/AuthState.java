@@ -118,33 +118,31 @@ public final class AuthState {
 
     /** Returns why a command cannot be executed, or null if it can. */
     Reason rejectionReason(AuthCommand command) {
-        if (command instanceof AuthCommand.Enable) {
-            User root = users.get(User.ROOT);
-            return root == null ? Reason.ROOT_USER_MISSING : root.isRoot() ? null : Reason.ROOT_ROLE_MISSING;
-        } else if (command instanceof AuthCommand.AddUser add) {
-            return users.get(add.name()) == null ? null : Reason.USER_EXISTS;
-        } else if (command instanceof AuthCommand.ChangePassword change) {
-            return ofUser(change.name());
-        } else if (command instanceof AuthCommand.DeleteUser delete) {
-            return isKept(delete.name()) ? Reason.ROOT_PROTECTED : ofUser(delete.name());
-        } else if (command instanceof AuthCommand.GrantRole grant) {
-            boolean known = grant.role().equals(User.ROOT) || roles.get(grant.role()) != null;
-            return users.get(grant.user()) != null && !known ? Reason.ROLE_NOT_FOUND : ofUser(grant.user());
-        } else if (command instanceof AuthCommand.RevokeRole revoke) {
-            return isKept(revoke.user()) && isKept(revoke.role()) ? Reason.ROOT_PROTECTED : ofRoleOf(revoke);
-        } else if (command instanceof AuthCommand.AddRole add) {
-            return roles.get(add.name()) == null ? null : Reason.ROLE_EXISTS;
-        } else if (command instanceof AuthCommand.DeleteRole delete) {
-            return isKept(delete.name()) ? Reason.ROOT_PROTECTED : ofRole(delete.name());
-        } else if (command instanceof AuthCommand.GrantPermission grant) {
-            return ofRole(grant.role());
-        } else if (command instanceof AuthCommand.RevokePermission revoke) {
-            Role role = roles.get(revoke.role());
-            boolean granted = role != null
-                    && role.permissions().stream().anyMatch(it -> it.keys().equals(revoke.keys()));
-            return role == null || granted ? ofRole(revoke.role()) : Reason.PERMISSION_NOT_GRANTED;
-        }
-        return null;
+        return switch (command) {
+            case AuthCommand.Enable _ -> {
+                User root = users.get(User.ROOT);
+                yield root == null ? Reason.ROOT_USER_MISSING : root.isRoot() ? null : Reason.ROOT_ROLE_MISSING;
+            }
+            case AuthCommand.AddUser add -> users.get(add.name()) == null ? null : Reason.USER_EXISTS;
+            case AuthCommand.ChangePassword change -> ofUser(change.name());
+            case AuthCommand.DeleteUser delete -> isKept(delete.name()) ? Reason.ROOT_PROTECTED : ofUser(delete.name());
+            case AuthCommand.GrantRole grant -> {
+                boolean known = grant.role().equals(User.ROOT) || roles.get(grant.role()) != null;
+                yield users.get(grant.user()) != null && !known ? Reason.ROLE_NOT_FOUND : ofUser(grant.user());
+            }
+            case AuthCommand.RevokeRole revoke ->
+                isKept(revoke.user()) && isKept(revoke.role()) ? Reason.ROOT_PROTECTED : ofRoleOf(revoke);
+            case AuthCommand.AddRole add -> roles.get(add.name()) == null ? null : Reason.ROLE_EXISTS;
+            case AuthCommand.DeleteRole delete -> isKept(delete.name()) ? Reason.ROOT_PROTECTED : ofRole(delete.name());
+            case AuthCommand.GrantPermission grant -> ofRole(grant.role());
+            case AuthCommand.RevokePermission revoke -> {
+                Role role = roles.get(revoke.role());
+                boolean granted = role != null
+                        && role.permissions().stream().anyMatch(it -> it.keys().equals(revoke.keys()));
+                yield role == null || granted ? ofRole(revoke.role()) : Reason.PERMISSION_NOT_GRANTED;
+            }
+            default -> null;
+        };
     }
 
     /** Whether this is the protected user or role, without which no further changes would be possible. */

@@ -95,16 +95,13 @@ public final class KvCodec {
     }
 
     private static Encoder write(Encoder out, KvCommand command) {
-        if (command instanceof UserCommand users) {
-            return write(write(out.writeByte(BY_USER), users.by()), users.command());
-        } else if (command instanceof Compact compact) {
-            return out.writeByte(COMPACT).writeLong(compact.revision());
-        } else if (command instanceof LeaseCommand lease) {
-            return write(out, lease);
-        } else if (command instanceof AuthCommand auth) {
-            return AuthCodec.write(out, auth);
-        }
-        return write(out, (KvOperation) command);
+        return switch (command) {
+            case UserCommand users -> write(write(out.writeByte(BY_USER), users.by()), users.command());
+            case Compact compact -> out.writeByte(COMPACT).writeLong(compact.revision());
+            case LeaseCommand lease -> write(out, lease);
+            case AuthCommand auth -> AuthCodec.write(out, auth);
+            case KvOperation operation -> write(out, operation);
+        };
     }
 
     private static Encoder write(Encoder out, Identity by) {
@@ -190,25 +187,25 @@ public final class KvCodec {
     }
 
     private static Encoder write(Encoder out, KvOperation operation) {
-        if (operation instanceof Put put) {
-            boolean keeps = put.value() == null;
-            int lease = put.lease() == 0 ? 0 : HAS_LEASE;
-            int flags = (put.previous() ? PREVIOUS : 0) | (keeps ? KEEPS_VALUE : 0) | lease;
-            out.writeByte(PUT)
-                    .writeByte(flags | (put.keepsLease() ? KEEPS_LEASE : 0))
-                    .writeSizedBytes(put.key());
-            if (!keeps) {
-                out.writeSizedBytes(put.value());
+        switch (operation) {
+            case Put put -> {
+                boolean keeps = put.value() == null;
+                int lease = put.lease() == 0 ? 0 : HAS_LEASE;
+                int flags = (put.previous() ? PREVIOUS : 0) | (keeps ? KEEPS_VALUE : 0) | lease;
+                out.writeByte(PUT)
+                        .writeByte(flags | (put.keepsLease() ? KEEPS_LEASE : 0))
+                        .writeSizedBytes(put.key());
+                if (!keeps) {
+                    out.writeSizedBytes(put.value());
+                }
+                if (lease != 0) {
+                    out.writeLong(put.lease());
+                }
             }
-            if (lease != 0) {
-                out.writeLong(put.lease());
-            }
-        } else if (operation instanceof DeleteRange delete) {
-            out.writeByte(DELETE_RANGE).writeBoolean(delete.previous()).writeRange(delete.keys());
-        } else if (operation instanceof Range range) {
-            write(out, range);
-        } else {
-            write(out, (Transaction) operation);
+            case DeleteRange delete ->
+                out.writeByte(DELETE_RANGE).writeBoolean(delete.previous()).writeRange(delete.keys());
+            case Range range -> write(out, range);
+            case Transaction transaction -> write(out, transaction);
         }
         return out;
     }
@@ -242,14 +239,14 @@ public final class KvCodec {
     }
 
     private static Encoder write(Encoder out, LeaseCommand command) {
-        if (command instanceof LeaseCommand.Grant grant) {
-            return out.writeByte(GRANT).writeLong(grant.id()).writeLong(grant.ttlSeconds());
-        } else if (command instanceof LeaseCommand.Revoke revoke) {
-            return out.writeByte(REVOKE).writeLong(revoke.id());
-        } else if (command instanceof LeaseCommand.Renew renew) {
-            return out.writeByte(RENEW).writeLongs(renew.ids());
-        }
-        return out.writeByte(command instanceof LeaseCommand.Enable ? ENABLE : EXPIRE);
+        return switch (command) {
+            case LeaseCommand.Grant grant ->
+                out.writeByte(GRANT).writeLong(grant.id()).writeLong(grant.ttlSeconds());
+            case LeaseCommand.Revoke revoke -> out.writeByte(REVOKE).writeLong(revoke.id());
+            case LeaseCommand.Renew renew -> out.writeByte(RENEW).writeLongs(renew.ids());
+            case LeaseCommand.Enable _ -> out.writeByte(ENABLE);
+            case LeaseCommand.Expire _ -> out.writeByte(EXPIRE);
+        };
     }
 
     private static void write(Encoder out, Transaction transaction) {

@@ -141,28 +141,30 @@ final class KvStore {
     private KvReply execute(LeaseCommand command, long nowNanos) {
         LeaseTable leases = history.leases();
         List<Long> ttls = new ArrayList<>();
-        if (command instanceof LeaseCommand.Grant grant) {
-            if (leases.get(grant.id()) != null) {
-                return refusal(Reason.LEASE_EXISTS);
+        switch (command) {
+            case LeaseCommand.Grant grant -> {
+                if (leases.get(grant.id()) != null) {
+                    return refusal(Reason.LEASE_EXISTS);
+                }
+                history.setLeases(leases.with(Lease.renewed(grant.id(), grant.ttlSeconds(), nowNanos)));
+                ttls.add(grant.ttlSeconds());
             }
-            history.setLeases(leases.with(Lease.renewed(grant.id(), grant.ttlSeconds(), nowNanos)));
-            ttls.add(grant.ttlSeconds());
-        } else if (command instanceof LeaseCommand.Revoke revoke) {
-            if (leases.get(revoke.id()) == null) {
-                return refusal(Reason.LEASE_NOT_FOUND);
+            case LeaseCommand.Revoke revoke -> {
+                if (leases.get(revoke.id()) == null) {
+                    return refusal(Reason.LEASE_NOT_FOUND);
+                }
+                endLease(leases.get(revoke.id()));
             }
-            endLease(leases.get(revoke.id()));
-        } else if (command instanceof LeaseCommand.Renew renew) {
-            for (long id : renew.ids()) {
-                Lease lease = leases.get(id);
-                leases = lease == null ? leases : leases.with(Lease.renewed(id, lease.ttlSeconds(), nowNanos));
-                ttls.add(lease == null ? 0 : lease.ttlSeconds());
+            case LeaseCommand.Renew renew -> {
+                for (long id : renew.ids()) {
+                    Lease lease = leases.get(id);
+                    leases = lease == null ? leases : leases.with(Lease.renewed(id, lease.ttlSeconds(), nowNanos));
+                    ttls.add(lease == null ? 0 : lease.ttlSeconds());
+                }
+                history.setLeases(leases);
             }
-            history.setLeases(leases);
-        } else if (command instanceof LeaseCommand.Expire) {
-            expire(nowNanos, ttls);
-        } else {
-            history.setLeases(leases.enable());
+            case LeaseCommand.Expire _ -> expire(nowNanos, ttls);
+            case LeaseCommand.Enable _ -> history.setLeases(leases.enable());
         }
         return new LeaseReply(history.revision(), ttls);
     }

@@ -35,17 +35,14 @@ record PermissionChecker(StoreView store, String user) {
     }
 
     private boolean permits(KvCommand command) {
-        if (command instanceof AuthCommand) {
-            return store.auth().user(user).isRoot();
-        } else if (command instanceof LeaseCommand.Revoke revoke) {
-            return mayTouch(revoke.id()) && writesAllOf(revoke.id());
-        } else if (command instanceof LeaseCommand.Grant grant) {
-            return mayTouch(grant.id());
-        } else if (command instanceof KvOperation operation) {
-            return permits(operation);
-        }
-        // A compaction. Members propose it only for root, but existing logs have those of other users.
-        return true;
+        return switch (command) {
+            case AuthCommand _ -> store.auth().user(user).isRoot();
+            case LeaseCommand.Revoke revoke -> mayTouch(revoke.id()) && writesAllOf(revoke.id());
+            case LeaseCommand.Grant grant -> mayTouch(grant.id());
+            case KvOperation operation -> permits(operation);
+            // A compaction. Members propose it only for root, but existing logs have those of other users.
+            default -> true;
+        };
     }
 
     /** Whether the user may grant or revoke a lease without keys. One of them decides over the keys of all others. */

@@ -40,7 +40,7 @@ final class HostRequests {
         }
         CompletableFuture<O> result = new CompletableFuture<>();
         // Not thenApply: if the caller ended that future early, the function would never release the memory.
-        CompletableFuture<Void> unused = pending.submit(0, (host, done) -> request.accept(host, done::accept))
+        CompletableFuture<Void> _ = pending.submit(0, (host, done) -> request.accept(host, done::accept))
                 .thenAccept(outcome -> {
                     memory.release(groupId, weight);
                     result.complete(typed(outcome, ends));

@@ -39,11 +39,11 @@ final class InitialMembership implements Founding {
     @Override
     public void contradicted(String evidence) {
         // Once the loop has ended, there is no service left to end.
-        boolean unused = inbox.add(replica -> replica.splitBrain(evidence));
+        boolean _ = inbox.add(replica -> replica.splitBrain(evidence));
     }
 
     @Override
     public void onClone(Member member) {
-        boolean unused = inbox.add(replica -> new ReplicaControl(replica).onClone(member));
+        boolean _ = inbox.add(replica -> new ReplicaControl(replica).onClone(member));
     }
 }

@@ -23,7 +23,7 @@ final class ReadCancellation {
     /** Returns the future. {@code loop} must run its task after {@link #start}, unless the read was refused. */
     CompletableFuture<ReadOutcome> watch(CompletableFuture<ReadOutcome> future, Executor loop) {
         if (!future.isDone()) {
-            CompletableFuture<ReadOutcome> unused = future.whenComplete((outcome, failure) -> {
+            CompletableFuture<ReadOutcome> _ = future.whenComplete((outcome, failure) -> {
                 if (!answered) {
                     loop.execute(() -> cancel.run());
                 }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -170,7 +169,7 @@ final class Cluster implements AutoCloseable {
     /** Proposes an addition to every node, without waiting for the outcomes. */
     void proposeEverywhere(long number) {
         for (RaftNode node : nodes.values()) {
-            CompletableFuture<ProposalOutcome> unused = node.propose(CounterMachine.bytes(number));
+            var _ = node.propose(CounterMachine.bytes(number));
         }
     }
 

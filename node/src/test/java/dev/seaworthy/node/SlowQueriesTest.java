@@ -3,7 +3,6 @@ package dev.seaworthy.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -166,7 +165,7 @@ class SlowQueriesTest {
                         .thenApply(outcome -> ((ReadOutcome.Answered) outcome).result().length));
             }
             Await.until(() -> built.get() == 2);
-            CompletableFuture<ProposalOutcome> unused = node.propose(new byte[0]);
+            var _ = node.propose(new byte[0]);
             Await.until(() -> applied.get() == 1);
             assertEquals(2, built.get());
             taking.complete(null);

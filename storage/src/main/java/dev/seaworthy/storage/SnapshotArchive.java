@@ -144,7 +144,7 @@ public final class SnapshotArchive implements AutoCloseable {
         if (offset == 0) {
             reader.verifyManifest();
         }
-        byte[] unused = reader.readChunk(offset, bytes);
+        var _ = reader.readChunk(offset, bytes);
     }
 
     /**

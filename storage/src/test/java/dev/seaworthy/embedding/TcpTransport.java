@@ -50,7 +50,7 @@ final class TcpTransport implements Transport {
     @Override
     public void send(Member to, ByteBuffer[] frame) {
         // It does not matter whether the queue accepted the frame: the engine resends what is lost.
-        boolean unused = queues.computeIfAbsent(to.nodeId(), this::connected).offer(frame);
+        boolean _ = queues.computeIfAbsent(to.nodeId(), this::connected).offer(frame);
     }
 
     /** Closes every connection. */

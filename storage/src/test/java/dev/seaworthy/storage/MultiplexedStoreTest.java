@@ -144,7 +144,7 @@ class MultiplexedStoreTest {
         append(BUSY, 1, 1000);
         delete(BUSY, 1, 1000);
 
-        LongStream.range(0, 60).forEach(unused -> store.write(new WriteBatch(), true));
+        LongStream.range(0, 60).forEach(_ -> store.write(new WriteBatch(), true));
 
         assertTrue(storedBytes() < 2 * neededBytes, "bytes: " + storedBytes());
     }
@@ -166,7 +166,7 @@ class MultiplexedStoreTest {
         append(BUSY, 1, 100);
         delete(BUSY, 1, 100);
 
-        LongStream.range(0, 20).forEach(unused -> store.reclaimSpace());
+        LongStream.range(0, 20).forEach(_ -> store.reclaimSpace());
         int writes = below.writes();
         store.reclaimSpace();
 

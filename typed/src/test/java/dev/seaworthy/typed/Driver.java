@@ -61,7 +61,7 @@ final class Driver implements StateMachineHandle, CommandContext {
 
     void fire(String timerId) throws Exception {
         if (hasOutcomes) {
-            byte[] unused = evaluate(null, timerId);
+            var _ = evaluate(null, timerId);
         } else {
             machine.onTimer(nextEntry(), timerId);
         }

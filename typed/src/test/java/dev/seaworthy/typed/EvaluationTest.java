@@ -24,8 +24,7 @@ class EvaluationTest {
 
     private void evaluate() {
         batch.open(List.of());
-        byte[] unused =
-                batch.evaluate(new Evaluator.Call("[\"run\",[]]".getBytes(UTF_8), null, new StateDigest(1, 2), false));
+        var _ = batch.evaluate(new Evaluator.Call("[\"run\",[]]".getBytes(UTF_8), null, new StateDigest(1, 2), false));
     }
 
     @Test

@@ -118,7 +118,7 @@ class IndexTest {
         assertEquals(
                 rows.stream()
                         .filter(it -> it.getValue().badge() > 0)
-                        .sorted(Comparator.comparing(it -> -it.getValue().badge()))
+                        .sorted(Comparator.comparingInt(it -> -it.getValue().badge()))
                         .toList(),
                 tx.scan(BY_BADGE).descending().values().toList());
         for (String city : CITIES) {

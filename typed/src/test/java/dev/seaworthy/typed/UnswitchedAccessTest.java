@@ -32,7 +32,7 @@ class UnswitchedAccessTest {
 
     @Test
     void administratorMayReadAndOthersMayNot() {
-        Evaluator unused = Evaluator.of(machine);
+        var _ = Evaluator.of(machine);
 
         assertEquals(List.of(), parkedTimersFor(Principal.ROOT));
         assertThrows(RejectedException.class, () -> parkedTimersFor(new Principal("ann", true)));

@@ -68,7 +68,7 @@ public final class JRaftHost implements GroupEngine {
                 if (entries.done() != null) {
                     entries.done().run(Status.OK());
                 }
-                ByteBuffer unused = entries.next();
+                var _ = entries.next();
             }
         }
     }

@@ -147,7 +147,7 @@ public final class RatisHost implements GroupEngine {
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            CompletableFuture<RaftClientReply> unused = server.submitClientRequestAsync(request)
+            CompletableFuture<RaftClientReply> _ = server.submitClientRequestAsync(request)
                     .whenComplete((reply, failure) -> done.accept(failure == null && reply.isSuccess()));
         } catch (IOException refused) {
             done.accept(false);

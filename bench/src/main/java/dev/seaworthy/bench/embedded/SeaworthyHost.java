@@ -89,7 +89,7 @@ public final class SeaworthyHost implements GroupEngine {
 
     @Override
     public void put(int group, byte[] command, Consumer<Boolean> done) {
-        CompletableFuture<Void> unused = groups.get(group - 1)
+        CompletableFuture<Void> _ = groups.get(group - 1)
                 .propose(command)
                 .thenAccept(outcome -> done.accept(outcome instanceof ProposalOutcome.Committed));
     }

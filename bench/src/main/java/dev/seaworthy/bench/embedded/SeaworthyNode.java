@@ -89,7 +89,7 @@ public final class SeaworthyNode implements GroupEngine {
 
     @Override
     public void put(int group, byte[] command, Consumer<Boolean> done) {
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 node.propose(command).thenAccept(outcome -> done.accept(outcome instanceof ProposalOutcome.Committed));
     }
 }

@@ -65,6 +65,6 @@ public final class TypedMember implements GroupEngine {
     }
 
     private static void report(CompletableFuture<?> call, Consumer<Boolean> done) {
-        CompletableFuture<?> unused = call.whenComplete((result, failure) -> done.accept(failure == null));
+        CompletableFuture<?> _ = call.whenComplete((result, failure) -> done.accept(failure == null));
     }
 }

@@ -80,7 +80,7 @@ final class DynamicOrder {
                 for (int vertex = source; vertex != target; vertex = ends[BACKWARD][reachedBy[vertex]]) {
                     path.add(reachedBy[vertex]);
                 }
-                return path;
+                return List.copyOf(path);
             }
             reorder(reach(BACKWARD, source, target), later);
         }

@@ -32,28 +32,25 @@ public final class EdnText {
      * @throws IllegalArgumentException if it has a type that histories do not support
      */
     public static void value(StringBuilder text, Object value) {
-        if (value == null) {
-            text.append("nil");
-        } else if (value instanceof String string) {
-            string(text, string);
-        } else if (value instanceof Record && !(value instanceof Keyword)) {
-            string(text, value.toString());
-        } else if (value instanceof List<?> list) {
-            text.append(list instanceof MapAsList ? '{' : '[');
-            for (int i = 0; i < list.size(); i++) {
-                text.append(i == 0 ? "" : " ");
-                value(text, list.get(i));
+        switch (value) {
+            case String string -> string(text, string);
+            case Record _ when !(value instanceof Keyword) -> string(text, value.toString());
+            case List<?> list -> {
+                text.append(list instanceof MapAsList ? '{' : '[');
+                for (int i = 0; i < list.size(); i++) {
+                    text.append(i == 0 ? "" : " ");
+                    value(text, list.get(i));
+                }
+                text.append(list instanceof MapAsList ? '}' : ']');
             }
-            text.append(list instanceof MapAsList ? '}' : ']');
-        } else if (value instanceof Double number && !Double.isFinite(number)) {
-            text.append(Double.isNaN(number) ? "##NaN" : number > 0 ? "##Inf" : "##-Inf");
-        } else if (value instanceof Long
-                || value instanceof Double
-                || value instanceof Boolean
-                || value instanceof Keyword) {
-            text.append(value);
-        } else {
-            throw new IllegalArgumentException("not a value of histories: " + value + " (" + value.getClass() + ")");
+            case Double number
+            when !Double.isFinite(number) ->
+                text.append(Double.isNaN(number) ? "##NaN" : number > 0 ? "##Inf" : "##-Inf");
+            case Long _, Double _, Boolean _, Keyword _ -> text.append(value);
+            case null -> text.append("nil");
+            default ->
+                throw new IllegalArgumentException(
+                        "not a value of histories: " + value + " (" + value.getClass() + ")");
         }
     }
 

@@ -149,16 +149,16 @@ record BackupReport(CommandSpec spec) {
 
     /** A file that cannot be opened may well be valid. */
     int failed(IOException failure) {
-        if (failure instanceof NoSuchFileException) {
-            throw new BadInputException("there is no file or folder " + failure.getMessage(), failure);
-        } else if (failure instanceof AccessDeniedException) {
-            throw new BadInputException(
-                    "the account " + System.getProperty("user.name") + " has no access to " + failure.getMessage(),
-                    failure);
-        } else if (failure instanceof FileSystemException) {
-            throw new BadInputException("cannot open " + failure.getMessage(), failure);
-        }
-        return invalidSnapshot(failure.getMessage());
+        return switch (failure) {
+            case NoSuchFileException _ ->
+                throw new BadInputException("there is no file or folder " + failure.getMessage(), failure);
+            case AccessDeniedException _ ->
+                throw new BadInputException(
+                        "the account " + System.getProperty("user.name") + " has no access to " + failure.getMessage(),
+                        failure);
+            case FileSystemException _ -> throw new BadInputException("cannot open " + failure.getMessage(), failure);
+            default -> invalidSnapshot(failure.getMessage());
+        };
     }
 
     int invalidSnapshot(String why) {
@@ -184,7 +184,7 @@ record BackupReport(CommandSpec spec) {
         } catch (NoSuchFileException e) {
             throw new BadInputException("there is no file " + file, e);
         } catch (IOException e) {
-            int unused = failed(e);
+            var _ = failed(e);
             return null;
         }
     }

@@ -113,7 +113,7 @@ public final class GroupCommand implements Runnable {
             String verb) {
         return options.perform(client -> {
             List<Long> hosts = nodeIds.stream().sorted().toList();
-            ChangeGroupResponse unused = client.callMutating(
+            var _ = client.callMutating(
                     method,
                     PlaceGroupRequest.newBuilder()
                             .setGroup(groupId)
@@ -137,7 +137,7 @@ public final class GroupCommand implements Runnable {
             @Parameters(paramLabel = "ID", description = "The number of the group.") long groupId,
             @Mixin ClientOptions options) {
         return options.perform(client -> {
-            ChangeGroupResponse unused = client.callMutating(
+            var _ = client.callMutating(
                     GroupsGrpc.getDeleteMethod(),
                     GroupRequest.newBuilder().setGroup(groupId).build());
             options.print(Json.object().put("group", groupId), "Group " + groupId + " was deleted.");

@@ -7,7 +7,6 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.AddHostRequest;
-import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.ChangeMembersRequest;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
@@ -144,7 +143,7 @@ record GroupMembers(GroupOption group, ClientOptions options) {
     }
 
     private GroupMembersResponse change(KvClient client, ChangeMembersRequest.Builder change) {
-        ChangeGroupResponse unused = client.callMutating(
+        var _ = client.callMutating(
                 GroupsGrpc.getChangeMembersMethod(), change.setGroup(group.id()).build());
         return members(client);
     }

@@ -10,7 +10,6 @@ import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.MoveLeaderRequest;
-import dev.seaworthy.etcd.MoveLeaderResponse;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.groups.GroupTransferRequest;
 import dev.seaworthy.etcd.groups.GroupTransferResponse;
@@ -64,7 +63,7 @@ public final class TransferCommand implements Callable<Integer> {
         return options.runAt(List.of(wanted.leaderAt()), client -> {
             MoveLeaderRequest request =
                     MoveLeaderRequest.newBuilder().setTargetID(wanted.target()).build();
-            MoveLeaderResponse unused = client.askAt(wanted.leaderAt(), MaintenanceGrpc.getMoveLeaderMethod(), request);
+            var _ = client.askAt(wanted.leaderAt(), MaintenanceGrpc.getMoveLeaderMethod(), request);
             printResult(wanted.leader(), wanted.target());
             return ExitCode.CLEAN;
         });

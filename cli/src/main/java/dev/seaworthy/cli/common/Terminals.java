@@ -2,9 +2,6 @@ package dev.seaworthy.cli.common;
 
 import java.io.Console;
 import java.io.IOException;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,21 +42,9 @@ public final class Terminals {
         return typed == null ? Optional.empty() : Optional.of(new String(typed));
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Where it is never null there is a method to ask, and it is asked.
+    @SuppressWarnings("SystemConsoleNull") // It is null without a terminal, unless JLine is its provider.
     private static boolean isConsole() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            // From JDK 22 on there is a Console even without a terminal, and a method to ask it.
-            MethodHandle isTerminal = MethodHandles.publicLookup()
-                    .findVirtual(Console.class, "isTerminal", MethodType.methodType(boolean.class));
-            return (boolean) isTerminal.invokeExact(console);
-        } catch (NoSuchMethodException olderJdk) {
-            return true;
-        } catch (Throwable unavailable) {
-            return false;
-        }
+        return console != null && console.isTerminal();
     }
 }

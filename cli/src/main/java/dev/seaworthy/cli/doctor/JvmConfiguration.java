@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param flags what it is started with
  */
 public record JvmConfiguration(String name, Path home, List<String> flags) {
-    private static final int RELEASE_MIN = 17;
+    private static final int RELEASE_MIN = 25;
 
     private static final List<String> FLAGS = List.of(
             "-Xint",
@@ -75,7 +75,7 @@ public record JvmConfiguration(String name, Path home, List<String> flags) {
         } catch (IOException unreadable) {
             return List.of();
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static boolean isUsable(Path home) {

@@ -17,6 +17,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -126,7 +127,7 @@ final class EtcdMember {
             return Map.of();
         }
         if (self == cluster.nodeId()) {
-            return cluster.peers();
+            return Collections.unmodifiableMap(cluster.peers());
         }
         if (cluster.members().size() > 1 && !cluster.existing()) {
             flags.warn("ignoring the other members in --initial-cluster: " + cluster.name() + " is number "

@@ -120,7 +120,7 @@ public final class InitCommand implements Callable<Integer> {
                 cluster,
                 peers,
                 clients,
-                (data, unused, self, founders) ->
+                (data, _, self, founders) ->
                         InitialState.format(data, new StoreIdentity(cluster, self), founders, logStore.kind()));
         printStartInstructions(cluster, peers.byNode().keySet());
         return ExitCode.CLEAN;

@@ -92,7 +92,7 @@ public final class NodeCommand implements Callable<Integer> {
         watchInput();
         // In this order: systemd restarts a service that exits before it was ready, whatever its exit code.
         SystemdReadiness.report(server, System.getenv("NOTIFY_SOCKET"));
-        CompletableFuture<Void> unused = server.removal().thenRun(() -> exitAsRemoved(server));
+        CompletableFuture<Void> _ = server.removal().thenRun(() -> exitAsRemoved(server));
         NodeHalt halt = server.awaitHalt();
         PrintWriter err = spec.commandLine().getErr();
         err.println("seaworthy node: stopped, " + halt);

@@ -155,7 +155,7 @@ public final class NodeConfigFile {
 
     private static void requireNoPem(String origin, String key, String value) {
         try {
-            String unused = PemText.requirePath(value);
+            var _ = PemText.requirePath(value);
         } catch (IllegalArgumentException e) {
             throw new BadInputException(origin + ": " + key + ": " + e.getMessage(), e);
         }
@@ -250,7 +250,7 @@ public final class NodeConfigFile {
 
     private static String requireConvertible(OptionSpec option, String text) {
         try {
-            Object unused = option.converters()[0].convert(text);
+            var _ = option.converters()[0].convert(text);
             return text;
         } catch (Exception e) {
             throw new IllegalArgumentException(e.getMessage(), e);

@@ -8,14 +8,13 @@ public final class NodeJvm {
     public static final String MAIN = "dev.seaworthy.cli.Main";
 
     /**
-     * LevelDB uses JNI, and Protobuf and Netty use {@code sun.misc.Unsafe}; JDK 24 and newer warn about both. The C2
+     * LevelDB uses JNI, and Protobuf and Netty use {@code sun.misc.Unsafe}; the JDK would warn about both. The C2
      * thresholds are raised because, with the defaults, compiling costs more than it saves in the first minutes. Those
      * of the ciphers are lowered: without C2, AES-GCM is 50 times slower. With the default {@code MetaspaceSize},
      * loading classes triggers a collection of the whole restored state. Netty's leak detector would take a stack trace
      * of every 128th buffer, and its key stores, which exist only in memory, would hash an empty password 10,000 times.
      */
     public static final List<String> OPTIONS = List.of(
-            "-XX:+IgnoreUnrecognizedVMOptions",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
             "-XX:MetaspaceSize=128m",

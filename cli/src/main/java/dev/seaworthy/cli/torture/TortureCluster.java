@@ -276,7 +276,7 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
     public synchronized void pause(long node, long millis) throws IOException {
         String pid = Long.toString(cluster.process(node).pid());
         String seconds = String.format(Locale.ROOT, "%d.%03d", millis / 1_000, millis % 1_000);
-        Process unused = new ProcessBuilder(
+        var _ = new ProcessBuilder(
                         "sh",
                         "-c",
                         "trap '' INT TERM HUP; kill -STOP $1 && sleep $2; kill -CONT $1",

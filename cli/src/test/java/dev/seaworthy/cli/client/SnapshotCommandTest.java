@@ -203,7 +203,7 @@ class SnapshotCommandTest {
 
         assertTrue(said.contains("a database of etcd without a checksum") && !said.contains("--max-"), said);
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        var unused = MemberData.replay(home.resolve("new/node-1/data"), state);
+        var _ = MemberData.replay(home.resolve("new/node-1/data"), state);
         assertEquals(new StateSummary(1004, 1004, 3, false), StateSummary.of(state));
     }
 

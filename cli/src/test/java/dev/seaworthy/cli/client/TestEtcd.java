@@ -47,7 +47,7 @@ final class TestEtcd implements AutoCloseable {
             List<String> restore = new ArrayList<>(List.of("snapshot", "restore", snapshot.toString()));
             restore.addAll(member);
             restore.addAll(List.of("--data-dir", data));
-            String unused = etcdctl(restore);
+            var _ = etcdctl(restore);
         }
         List<String> command = new ArrayList<>(List.of("etcd", "--data-dir", data, "--listen-peer-urls", peer));
         command.addAll(List.of("--listen-client-urls", client, "--advertise-client-urls", client));
@@ -115,6 +115,6 @@ final class TestEtcd implements AutoCloseable {
 
     @Override
     public void close() {
-        var unused = process.destroyForcibly().onExit().join();
+        var _ = process.destroyForcibly().onExit().join();
     }
 }

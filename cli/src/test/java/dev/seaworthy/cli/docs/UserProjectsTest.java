@@ -78,16 +78,16 @@ class UserProjectsTest {
         assumeTrue(MAVEN != null, "only a build with Maven says where Maven is");
         String ours = words(RAFT_NODE, "seaworthy-bom");
         String jqwik = words(TESTING, "jqwik");
-        String olderJqwik = jqwik.replaceFirst(
-                "(?s)(junit-bom</artifactId>\\s*<version>)[^<]+", "$1" + Matcher.quoteReplacement(OLDEST_JUNIT));
         write("as-shown", ours);
         copySample("box-office", "sample");
         copySample("job-queue", "durable");
+        Path durable = home.resolve("durable/pom.xml");
+        Files.writeString(durable, withOldestJunit(Files.readString(durable)));
         copySample("sharded-counters", "sharded");
         copySample("spring-boot", "spring");
         copySpringSampleForOldestBoot();
         write("jqwik", ours, jqwik);
-        write("jqwik-junit-5", ours, olderJqwik);
+        write("jqwik-junit-5", ours, withOldestJunit(jqwik));
 
         Path repository = ROOT.resolve("cli/target/user-projects");
         UserRepository.fill(ROOT, repository, version(ours));
@@ -126,13 +126,17 @@ class UserProjectsTest {
         theSampleServesItsClient(sample.asModule());
     }
 
+    private static String withOldestJunit(String pom) {
+        Matcher version = Pattern.compile("(junit-(?:bom|jupiter)</artifactId>\\s*<version>)[^<]+")
+                .matcher(pom);
+        assertTrue(version.find(), pom);
+        return version.replaceFirst("$1" + OLDEST_JUNIT);
+    }
+
     private void copySample(String name, String project) throws IOException {
         Path example = ROOT.resolve("examples").resolve(name);
         Path copy = Files.createDirectory(home.resolve(project));
-        Path pom = Files.copy(example.resolve("pom.xml"), copy.resolve("pom.xml"));
-        assertTrue(
-                name.equals("spring-boot") || Files.readString(pom).contains(OLDEST_JUNIT),
-                "the sample stands for the oldest JUnit");
+        Files.copy(example.resolve("pom.xml"), copy.resolve("pom.xml"));
         try (Stream<Path> files = Files.walk(example.resolve("src"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(example.relativize(file)));
@@ -229,7 +233,7 @@ class UserProjectsTest {
                     <artifactId>%s</artifactId>
                     <version>1</version>
                     <properties>
-                        <maven.compiler.release>17</maven.compiler.release>
+                        <maven.compiler.release>25</maven.compiler.release>
                         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
                     </properties>
                     %s

@@ -22,12 +22,12 @@ import picocli.CommandLine;
 @DisplayName("one seed, one run")
 @Tag("e2e")
 class DeterminismTest {
-    private static final String JDK_25 = "seaworthy.jdk25";
+    private static final String OTHER_JDK = "seaworthy.jdk.other";
 
     @Test
     void theDoctorFindsNothing() {
         List<String> command = new ArrayList<>(List.of("sim", "doctor", "--seeds", "1..2"));
-        String jdk = System.getProperty(JDK_25);
+        String jdk = System.getProperty(OTHER_JDK);
         if (jdk != null && !jdk.isBlank()) {
             command.addAll(List.of("--jdk", jdk));
         }

@@ -96,7 +96,7 @@ class BlockedCodeTest {
             Thread caller = Thread.currentThread();
             try {
                 while (allBlocked.getCount() > 0) {
-                    CompletableFuture<Void> unused = counter.query(bytes("")).thenRun(() -> {
+                    CompletableFuture<Void> _ = counter.query(bytes("")).thenRun(() -> {
                         // A future that is complete already runs its callback on the caller's thread.
                         if (!Thread.currentThread().equals(caller)) {
                             block();
@@ -127,7 +127,7 @@ class BlockedCodeTest {
             blockedMethod = method;
             try {
                 for (long group = 1; group < HEALTHY_GROUP; group++) {
-                    CompletableFuture<byte[]> unused = method.equals("query")
+                    var _ = method.equals("query")
                             ? client.group(group).query(bytes(""))
                             : client.group(group).execute(bytes("add"));
                 }

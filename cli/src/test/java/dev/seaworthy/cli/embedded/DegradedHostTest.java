@@ -17,7 +17,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -79,7 +78,7 @@ class DegradedHostTest {
         try (GroupCluster cluster = cluster(1)) {
             cluster.client.createGroup(7, List.of(1L)).join();
             await(() -> probe(cluster, "/readyz") == 200);
-            CompletableFuture<byte[]> unused = cluster.client.group(7).execute(bytes("bad"));
+            var _ = cluster.client.group(7).execute(bytes("bad"));
             await(() -> cluster.server(1).status().join().halted() == 1);
             assertEquals(503, probe(cluster, "/readyz"));
             assertEquals(503, probe(cluster, "/health"));

@@ -12,7 +12,6 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.EmbeddedCluster;
-import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
@@ -125,8 +124,7 @@ class RepairFromIntactCopiesTest {
     void logRebuildsTheSnapshotOfAMemberWithoutAnyOption(boolean onDisk) throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(home, 1, (id, server) -> {
             server.keyValueStore(ApiOptions.DEFAULT);
-            RaftServerBuilder unused =
-                    onDisk ? server.durableStateMachine(Rules.onDisk()) : server.stateMachine(Rules.inMemory());
+            var _ = onDisk ? server.durableStateMachine(Rules.onDisk()) : server.stateMachine(Rules.inMemory());
         })) {
             Shell.run("put", "key", "tomorrow", endpointOf(cluster)).expect(0);
             fill(shelfOf(cluster, 1), 300);

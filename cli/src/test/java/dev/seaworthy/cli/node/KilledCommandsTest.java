@@ -144,7 +144,7 @@ class KilledCommandsTest {
 
     private static int keysIn(Path directory) {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        EntryId unused = MemberData.replay(directory, state);
+        var _ = MemberData.replay(directory, state);
         return state.store().size();
     }
 
@@ -165,7 +165,7 @@ class KilledCommandsTest {
 
     private String writeBackup() throws IOException {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        byte[] unused = state.apply(1, 0, PUT);
+        var _ = state.apply(1, 0, PUT);
         Path file = scratch.resolve("backup");
         try (OutputStream out = Files.newOutputStream(file)) {
             new Backup(OLD_CLUSTER, 1, new EntryId(3, 1), Backup.sizeOf(state.snapshot()))

@@ -147,7 +147,7 @@ class KubeadmTest {
     private static Status.Code call(HostPort address, Optional<TlsFiles> tls) throws IOException {
         ManagedChannel channel = GrpcEndpoints.connect(address, tls);
         try {
-            var unused = ClusterGrpc.newBlockingStub(channel).memberList(MemberListRequest.getDefaultInstance());
+            var _ = ClusterGrpc.newBlockingStub(channel).memberList(MemberListRequest.getDefaultInstance());
             return Status.Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();

@@ -28,18 +28,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("e2e")
 @Timeout(300)
 class CorrectedServiceTest {
-    private static final String JDK_25 = System.getProperty("seaworthy.jdk25", "");
     private static final long HUGE = 1L << 40;
-
-    /** JDK 17 prints it as 1.9999999999999998E23, and JDK 19 and later as 2.0E23. */
-    private static final double PRICE = Double.parseDouble("2e23");
 
     interface Shop extends StockTest.Stock {
         Table<String, String> LABELS = Table.of("labels", String.class, String.class);
 
         record Rows(List<Long> amounts, List<String> labels) {}
 
-        String label(String item, double price);
+        /** Writes a value that no other JVM would compute. */
+        String label(String item);
 
         @Query
         Rows rows();
@@ -60,8 +57,8 @@ class CorrectedServiceTest {
         }
 
         @Override
-        public String label(String item, double price) {
-            return tx.put(LABELS, item, Double.toString(price));
+        public String label(String item) {
+            return tx.put(LABELS, item, "process " + ProcessHandle.current().pid());
         }
 
         @Override
@@ -88,13 +85,13 @@ class CorrectedServiceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBER_IN_MEMORY", "MEMBER_ON_DISK"})
-    void bugCorrectionKillAndNewJdkChangeNoRow(ServiceProcess.Kind kind, @TempDir Path home) throws Exception {
+    void bugCorrectionAndKillChangeNoRow(ServiceProcess.Kind kind, @TempDir Path home) throws Exception {
         try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {
             cluster.form(Code.current(Faulty.class));
             ServiceClient<Shop> client = cluster.client(Shop.class);
             Shop shop = client.blocking();
             assertEquals(5, shop.add("tea", 5));
-            List<String> labels = List.of(shop.label("tea", PRICE));
+            List<String> labels = List.of(shop.label("tea"));
 
             assertOnlyTheCallFails(cluster, shop);
             assertEquals(6, shop.add("tea", 1));
@@ -112,14 +109,6 @@ class CorrectedServiceTest {
             cluster.startAll(corrected);
             cluster.awaitHealth();
             assertRows(cluster, client, rows);
-
-            if (!JDK_25.isEmpty()) {
-                cluster.killAll();
-                cluster.startAll(new Code(JDK_25, corrected.classPath(), Corrected.class));
-                cluster.awaitHealth();
-                assertRows(cluster, client, rows);
-                assertEquals("2.0E23", shop.label("water", PRICE));
-            }
         }
     }
 

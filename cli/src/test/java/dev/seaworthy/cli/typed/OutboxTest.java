@@ -17,7 +17,6 @@ import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.RaftServer;
-import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.RejectedException;
@@ -134,7 +133,7 @@ class OutboxTest {
             }
         });
         try (EmbeddedCluster cluster = EmbeddedCluster.start(home, 3, (id, server) -> {
-                    RaftServerBuilder unused = onDisk
+                    var _ = onDisk
                             ? server.durableStateMachine(MailRules.SERVICE.onDisk())
                             : server.stateMachine(MailRules.SERVICE.inMemory());
                 });

@@ -8,7 +8,6 @@ import dev.seaworthy.junit.Trial;
 import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.junit.typed.ServiceTest;
 import dev.seaworthy.service.EmbeddedCluster;
-import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Transaction;
@@ -69,7 +68,7 @@ class SeatingTest {
     void indexIsFilledAlthoughNoClientWrites(boolean onDisk, @TempDir Path home) throws Exception {
         AtomicReference<Service<?>> code = new AtomicReference<>(Seating.Unindexed.SERVICE);
         try (EmbeddedCluster cluster = EmbeddedCluster.start(home, 1, (id, server) -> {
-            RaftServerBuilder unused = onDisk
+            var _ = onDisk
                     ? server.durableStateMachine(code.get().onDisk())
                     : server.stateMachine(code.get().inMemory());
         })) {

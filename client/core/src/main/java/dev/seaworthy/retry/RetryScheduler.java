@@ -133,19 +133,21 @@ final class RetryScheduler {
         if (!(reply instanceof StoreReply.WatchUpdate)) {
             request.open.removeIf(it -> it.attempt() == attempt.attempt());
         }
-        if (reply instanceof MemberReply.Failed failed) {
-            request.notExecuted.set(attempt.attempt(), failed.notExecuted());
-            retry(request, attempt, failed.reason());
-        } else if (reply instanceof MemberReply.TokenRejected rejected) {
-            request.notExecuted.set(attempt.attempt());
-            onTokenRejected(request, attempt, rejected.reason());
-        } else if (reply instanceof MemberReply.Refused refused) {
-            request.notExecuted.set(attempt.attempt());
-            onRefused(request, attempt, refused.reason());
-        } else if (reply instanceof MemberReply.Aborted aborted) {
-            onRefused(request, attempt, aborted.reason());
-        } else {
-            request.operation.onAnswer(request, attempt, reply);
+        switch (reply) {
+            case MemberReply.Failed failed -> {
+                request.notExecuted.set(attempt.attempt(), failed.notExecuted());
+                retry(request, attempt, failed.reason());
+            }
+            case MemberReply.TokenRejected rejected -> {
+                request.notExecuted.set(attempt.attempt());
+                onTokenRejected(request, attempt, rejected.reason());
+            }
+            case MemberReply.Refused refused -> {
+                request.notExecuted.set(attempt.attempt());
+                onRefused(request, attempt, refused.reason());
+            }
+            case MemberReply.Aborted aborted -> onRefused(request, attempt, aborted.reason());
+            default -> request.operation.onAnswer(request, attempt, reply);
         }
     }
 

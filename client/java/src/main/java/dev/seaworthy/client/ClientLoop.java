@@ -194,7 +194,7 @@ public final class ClientLoop {
 
     /** Called on the loop's thread. */
     void postAfter(long delayNanos, Runnable event) {
-        ScheduledFuture<?> unused = thread.schedule(() -> post(event), delayNanos, TimeUnit.NANOSECONDS);
+        ScheduledFuture<?> _ = thread.schedule(() -> post(event), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     private void carryOut() {
@@ -230,7 +230,7 @@ public final class ClientLoop {
             listenerOf(send).ifPresent(listener -> listener.onAttempt(send.member()));
             attempt.start();
         } else {
-            CompletableFuture<Void> unused = member.attempt(send, protocol.sessionRpcOf(send.call()), protocol)
+            CompletableFuture<Void> _ = member.attempt(send, protocol.sessionRpcOf(send.call()), protocol)
                     .thenAccept(response -> post(() -> onResponse(send, response)));
         }
     }

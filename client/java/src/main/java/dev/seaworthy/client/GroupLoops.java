@@ -65,8 +65,7 @@ final class GroupLoops {
 
     private synchronized void endRequest(long groupId, int bytes) {
         if (closedLoop == null) {
-            Optional<CompletableFuture<Void>> unused =
-                    loops.release(groupId, bytes).map(ClientLoop::close);
+            Optional<CompletableFuture<Void>> _ = loops.release(groupId, bytes).map(ClientLoop::close);
         }
     }
 

@@ -139,7 +139,7 @@ public final class HostChannels {
         }
         HostsRequest request = HostsRequest.newBuilder().setStale(true).build();
         for (int position : book.beginRefresh()) {
-            CompletableFuture<Void> unused = view.channels()
+            CompletableFuture<Void> _ = view.channels()
                     .get(position)
                     .call(GroupsGrpc.getHostsMethod(), request, refreshNanos)
                     .exceptionally(failure -> HostsResponse.getDefaultInstance())

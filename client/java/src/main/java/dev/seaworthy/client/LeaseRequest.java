@@ -34,7 +34,7 @@ final class LeaseRequest<T> implements RequestListener {
     synchronized CompletableFuture<T> start(ClientLoop loop, ClientLoop.Submission submission, Duration timeout) {
         request = loop.submit(submission, timeout, this);
         // After cancel() or orTimeout(), the application could never close what it gets.
-        CompletableFuture<T> unused = acquired.whenComplete((handle, failure) -> {
+        CompletableFuture<T> _ = acquired.whenComplete((handle, failure) -> {
             if (failure != null) {
                 CompletableFuture<Void> ignored = revoke();
             }
@@ -57,7 +57,7 @@ final class LeaseRequest<T> implements RequestListener {
         handedOver = true;
         ClientLoop.LISTENER_THREADS.execute(() -> {
             if (!acquired.complete(handle)) {
-                CompletableFuture<Void> unused = revoke();
+                var _ = revoke();
             }
         });
     }

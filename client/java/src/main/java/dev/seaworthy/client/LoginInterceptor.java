@@ -170,7 +170,7 @@ public final class LoginInterceptor implements ClientInterceptor {
 
     private void logIn(Channel member, int number) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS);
-        var unused = UnaryCall.send(member, AuthGrpc.getAuthenticateMethod(), options, request)
+        var _ = UnaryCall.send(member, AuthGrpc.getAuthenticateMethod(), options, request)
                 .whenComplete((answer, failure) -> {
                     Status status = failure == null ? Status.OK : Status.fromThrowable(failure);
                     boolean needless =

@@ -111,7 +111,7 @@ public final class MemberChannel {
     <Q, R> void identify(MethodDescriptor<Q, R> method, Q request, ToLongFunction<R> idOf) {
         if (System.nanoTime() - nextIdentifyNanos >= 0) {
             nextIdentifyNanos = System.nanoTime() + IDENTIFY_NANOS;
-            CompletableFuture<Void> unused = unary(method, request, withDeadline(CALL_SECONDS))
+            CompletableFuture<Void> _ = unary(method, request, withDeadline(CALL_SECONDS))
                     .thenAccept(response -> nodeId = idOf.applyAsLong(response));
         }
     }

@@ -50,7 +50,7 @@ final class RemoteSubscription implements Subscription {
             return this;
         }
         requestPage();
-        CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> {
+        CompletableFuture<Void> _ = end.whenComplete((closed, failure) -> {
             onEnd(failure);
             admission.release(0);
         });

@@ -38,7 +38,7 @@ public record RequiredLibrary(String name, String artifact, String bom, String v
                 Stream.of(libraries).flatMap(it -> it.finding().stream()).collect(Collectors.joining(". "));
         if (!findings.isEmpty()) {
             throw new IllegalStateException(
-                    findings + ". Spring Boot has suitable versions from release 3.4.1 on", failure);
+                    findings + ". Spring Boot has suitable versions from release 3.4.4 on", failure);
         }
     }
 

@@ -50,20 +50,16 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requir
     }
 
     static Rpc<?, ?> of(StoreCall call) {
-        if (call instanceof StoreCall.Unary unary) {
-            return (Rpc<?, ?>) unary.request();
-        } else if (call instanceof StoreCall.Watch watch) {
-            return ((WatchSubscription) watch.keys()).from(watch.startRevision());
-        } else if (call instanceof StoreCall.AwaitEvents events) {
-            return awaitEvents(events, StateMachineGrpc.getAwaitEventsMethod(), request -> request);
-        } else if (call instanceof StoreCall.Grant grant) {
-            return grant(grant.ttlSeconds());
-        } else if (call instanceof StoreCall.Renew renew) {
-            return renew(renew.leaseId());
-        } else if (call instanceof StoreCall.Revoke revoke) {
-            return revoke(revoke.leaseId());
-        }
-        return acquire((StoreCall.Acquire) call);
+        return switch (call) {
+            case StoreCall.Unary unary -> (Rpc<?, ?>) unary.request();
+            case StoreCall.Watch watch -> ((WatchSubscription) watch.keys()).from(watch.startRevision());
+            case StoreCall.AwaitEvents events ->
+                awaitEvents(events, StateMachineGrpc.getAwaitEventsMethod(), request -> request);
+            case StoreCall.Grant grant -> grant(grant.ttlSeconds());
+            case StoreCall.Renew renew -> renew(renew.leaseId());
+            case StoreCall.Revoke revoke -> revoke(revoke.leaseId());
+            case StoreCall.Acquire acquire -> acquire(acquire);
+        };
     }
 
     static <Q> Rpc<Q, ?> awaitEvents(

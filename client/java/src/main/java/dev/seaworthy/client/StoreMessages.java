@@ -84,14 +84,12 @@ final class StoreMessages {
 
     private static RequestOp.Builder requestOp(Operation operation) {
         RequestOp.Builder request = RequestOp.newBuilder();
-        if (operation instanceof Get get) {
-            return request.setRequestRange(encode(get));
-        } else if (operation instanceof Put put) {
-            return request.setRequestPut(encode(put));
-        } else if (operation instanceof Delete delete) {
-            return request.setRequestDeleteRange(encode(delete));
-        }
-        return request.setRequestTxn(encode((Transaction) operation));
+        return switch (operation) {
+            case Get get -> request.setRequestRange(encode(get));
+            case Put put -> request.setRequestPut(encode(put));
+            case Delete delete -> request.setRequestDeleteRange(encode(delete));
+            case Transaction transaction -> request.setRequestTxn(encode(transaction));
+        };
     }
 
     private static Compare.Builder compare(Condition condition) {

@@ -45,7 +45,7 @@ public final class WatchSubscription implements RequestListener {
     public CompletableFuture<Void> start(ClientLoop loop) {
         ClientLoop.Request request = loop.submit(
                 (core, now, deadline) -> core.watch(now, this, create.getStartRevision()), ClientLoop.NO_TIMEOUT, this);
-        CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> {
+        CompletableFuture<Void> _ = end.whenComplete((closed, failure) -> {
             request.cancel();
             started.completeExceptionally(
                     failure != null

@@ -149,7 +149,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
         } else if (entry.isPart()) {
             view = view.withOutcomes(view.outcomes().after(entry));
         } else {
-            byte[] unused = applyOutcome(index, timeNanos, entry);
+            var _ = applyOutcome(index, timeNanos, entry);
         }
         return APPLIED;
     }

@@ -280,7 +280,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 // A hung database is noticed only by an entry that waits for it.
                 databaseTestNanos = Long.MAX_VALUE;
                 byte[] empty = prefix.add(new ApplicationCommand.FireTimers(0).encode());
-                Admission unused = host.append(empty, empty, outcome -> {});
+                Admission _ = host.append(empty, empty, outcome -> {});
             }
             if (job != null) {
                 job.check();

@@ -110,7 +110,7 @@ public final class EvaluationJob {
             ended = true;
         }
         host.probe(EvaluationProbe.CALL_TIMED_OUT);
-        byte[] unused = batch.timeOut();
+        var _ = batch.timeOut();
         listener.accept(new Result(outcomes, true, null));
     }
 

@@ -52,28 +52,28 @@ final class SessionCodec {
                     "session command of version " + version + ", this code knows " + VERSION);
         }
         byte kind = in.get();
-        switch (kind) {
+        return switch (kind) {
             case EXECUTE -> {
                 if (bytes.length < EXECUTE_HEAD_BYTES) {
                     throw new IllegalArgumentException("the head of a command is cut to " + bytes.length + " bytes");
                 }
                 byte[] command = Arrays.copyOfRange(bytes, EXECUTE_HEAD_BYTES, bytes.length);
-                return new Execute(in.getLong(), in.getLong(), in.getLong(), command);
+                yield new Execute(in.getLong(), in.getLong(), in.getLong(), command);
             }
             case OPEN -> {
                 checkNumbers(in, 1);
-                return new Open(in.getLong());
+                yield new Open(in.getLong());
             }
             case KEEP_ALIVE -> {
                 checkNumbers(in, 2);
-                return new KeepAlive(in.getLong(), in.getLong());
+                yield new KeepAlive(in.getLong(), in.getLong());
             }
             case CLOSE -> {
                 checkNumbers(in, 1);
-                return new Close(in.getLong());
+                yield new Close(in.getLong());
             }
             default -> throw new IllegalArgumentException("no session command is of kind " + kind);
-        }
+        };
     }
 
     private static ByteBuffer head(byte kind, int bytes) {

@@ -222,7 +222,7 @@ class FrameRefusalTest {
 
     private static void assertLittleIsAllocated(int offset, String expected, ByteBuffer frame) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long thread = Thread.currentThread().getId();
+        long thread = Thread.currentThread().threadId();
         long before = threads.getThreadAllocatedBytes(thread);
         assertRefusedAt(offset, expected, frame);
         long allocated = threads.getThreadAllocatedBytes(thread) - before;

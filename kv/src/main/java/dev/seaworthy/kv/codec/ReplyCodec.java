@@ -98,39 +98,46 @@ public final class ReplyCodec {
     }
 
     private static void write(Encoder out, KvReply reply) {
-        if (reply instanceof PutReply put) {
-            out.writeByte(PUT).writeLong(put.revision()).writeBoolean(put.previous() != null);
-            if (put.previous() != null) {
-                write(out, put.previous());
+        switch (reply) {
+            case PutReply put -> {
+                out.writeByte(PUT).writeLong(put.revision()).writeBoolean(put.previous() != null);
+                if (put.previous() != null) {
+                    write(out, put.previous());
+                }
             }
-        } else if (reply instanceof DeleteReply delete) {
-            write(out.writeByte(DELETE).writeLong(delete.revision()).writeLong(delete.deleted()), delete.previous());
-        } else if (reply instanceof TransactionReply transaction) {
-            out.writeByte(TRANSACTION).writeLong(transaction.revision()).writeBoolean(transaction.succeeded());
-            out.writeSize(transaction.replies());
-            for (KvReply inner : transaction.replies()) {
-                write(out, inner);
+            case DeleteReply delete ->
+                write(
+                        out.writeByte(DELETE).writeLong(delete.revision()).writeLong(delete.deleted()),
+                        delete.previous());
+            case TransactionReply transaction -> {
+                out.writeByte(TRANSACTION).writeLong(transaction.revision()).writeBoolean(transaction.succeeded());
+                out.writeSize(transaction.replies());
+                for (KvReply inner : transaction.replies()) {
+                    write(out, inner);
+                }
             }
-        } else if (reply instanceof RangeReply range) {
-            out.writeByte(RANGE)
-                    .writeLong(range.revision())
-                    .writeBoolean(range.more())
-                    .writeLong(range.count());
-            write(out, range.pairs());
-        } else if (reply instanceof HashReply hash) {
-            out.writeByte(HASH).writeLong(hash.revision()).writeLong(hash.compactedRevision());
-            out.writeLong(hash.hashRevision())
-                    .writeLong(hash.hash().high())
-                    .writeLong(hash.hash().low());
-        } else if (reply instanceof Refusal refusal) {
-            out.writeByte(REFUSAL).writeLong(refusal.revision()).writeLong(refusal.compactedRevision());
-            out.writeByte(REASONS.indexOf(refusal.reason()));
-        } else if (reply instanceof LeaseReply lease) {
-            out.writeByte(LEASE).writeLong(lease.revision()).writeLongs(lease.ttlSeconds());
-        } else if (reply instanceof AuthReply auth) {
-            out.writeByte(AUTH).writeLong(auth.revision()).writeLong(auth.authRevision());
-        } else {
-            out.writeByte(COMPACT).writeLong(((CompactReply) reply).revision());
+            case RangeReply range -> {
+                out.writeByte(RANGE)
+                        .writeLong(range.revision())
+                        .writeBoolean(range.more())
+                        .writeLong(range.count());
+                write(out, range.pairs());
+            }
+            case HashReply hash -> {
+                out.writeByte(HASH).writeLong(hash.revision()).writeLong(hash.compactedRevision());
+                out.writeLong(hash.hashRevision())
+                        .writeLong(hash.hash().high())
+                        .writeLong(hash.hash().low());
+            }
+            case Refusal refusal -> {
+                out.writeByte(REFUSAL).writeLong(refusal.revision()).writeLong(refusal.compactedRevision());
+                out.writeByte(REASONS.indexOf(refusal.reason()));
+            }
+            case LeaseReply lease ->
+                out.writeByte(LEASE).writeLong(lease.revision()).writeLongs(lease.ttlSeconds());
+            case AuthReply auth ->
+                out.writeByte(AUTH).writeLong(auth.revision()).writeLong(auth.authRevision());
+            case CompactReply compact -> out.writeByte(COMPACT).writeLong(compact.revision());
         }
     }
 

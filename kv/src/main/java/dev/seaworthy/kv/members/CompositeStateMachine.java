@@ -124,14 +124,11 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         }
         MemberRecord record = null;
         MemberDirectory next = directory;
-        if (command instanceof MemberCommand.Enroll enroll) {
-            record = NodeIdAllocator.record(directory, enroll);
-        } else if (command instanceof MemberCommand.Describe describe) {
-            record = describedRecord(describe.record());
-        } else if (command instanceof MemberCommand.Introduce introduce) {
-            record = introducedRecord(introduce.record());
-        } else {
-            next = directory.without(((MemberCommand.Forget) command).nodeId());
+        switch (command) {
+            case MemberCommand.Enroll enroll -> record = NodeIdAllocator.record(directory, enroll);
+            case MemberCommand.Describe describe -> record = describedRecord(describe.record());
+            case MemberCommand.Introduce introduce -> record = introducedRecord(introduce.record());
+            case MemberCommand.Forget forget -> next = directory.without(forget.nodeId());
         }
         setDirectory(record == null ? next : next.with(record));
         return MemberCodec.encodeAnswer(record);
@@ -312,7 +309,7 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     /** @throws IllegalArgumentException if the cluster has used an application whose code is not here */
     public void requireApplicationIfUsed() {
         if (application.hasState()) {
-            StateMachine unused = application.machine();
+            var _ = application.machine();
         }
     }
 

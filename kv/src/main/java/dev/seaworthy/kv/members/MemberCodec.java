@@ -57,7 +57,7 @@ public final class MemberCodec {
     public static byte[] encode(MemberCommand command) {
         byte[] bytes = write(command).bytes();
         // Decoding checks the limits, so that an invalid command fails here and not after it is in the log.
-        MemberCommand unused = decodeCommand(bytes);
+        var _ = decodeCommand(bytes);
         return bytes;
     }
 
@@ -134,18 +134,17 @@ public final class MemberCodec {
     }
 
     private static Encoder write(MemberCommand command) {
-        if (command instanceof MemberCommand.Enroll enroll) {
-            return begin(ENROLL)
-                    .writeLong(enroll.above())
-                    .writeLong(enroll.diskId())
-                    .writeTexts(enroll.peerUrls())
-                    .writeLong(enroll.toVote() ? 1 : 0);
-        } else if (command instanceof MemberCommand.Describe describe) {
-            return write(begin(DESCRIBE), describe.record());
-        } else if (command instanceof MemberCommand.Introduce introduce) {
-            return write(begin(INTRODUCE), introduce.record());
-        }
-        return begin(FORGET).writeLong(((MemberCommand.Forget) command).nodeId());
+        return switch (command) {
+            case MemberCommand.Enroll enroll ->
+                begin(ENROLL)
+                        .writeLong(enroll.above())
+                        .writeLong(enroll.diskId())
+                        .writeTexts(enroll.peerUrls())
+                        .writeLong(enroll.toVote() ? 1 : 0);
+            case MemberCommand.Describe describe -> write(begin(DESCRIBE), describe.record());
+            case MemberCommand.Introduce introduce -> write(begin(INTRODUCE), introduce.record());
+            case MemberCommand.Forget forget -> begin(FORGET).writeLong(forget.nodeId());
+        };
     }
 
     private static Encoder write(Encoder out, MemberRecord record) {

@@ -78,21 +78,19 @@ public final class ClusterFormation {
         Queue<FormationEffect> effects = new ArrayDeque<>(formation.onStart(System.nanoTime()));
         while (true) {
             FormationEffect effect = effects.poll();
-            if (effect == null) {
-                effects.addAll(awaitEvent());
-            } else if (effect instanceof FormationEffect.Persist persist) {
-                directory.write(persist.state());
-                effects.addAll(formation.onPersisted(System.nanoTime()));
-            } else if (effect instanceof FormationEffect.Publish publish) {
-                transport.publish(publish.reply());
-            } else if (effect instanceof FormationEffect.Query query) {
-                send(query);
-            } else if (effect instanceof FormationEffect.Report report) {
-                log(report);
-            } else if (effect instanceof FormationEffect.Refuse refuse) {
-                throw refuse(refuse);
-            } else {
-                return form((FormationEffect.Form) effect, formatter);
+            switch (effect) {
+                case FormationEffect.Persist persist -> {
+                    directory.write(persist.state());
+                    effects.addAll(formation.onPersisted(System.nanoTime()));
+                }
+                case FormationEffect.Publish publish -> transport.publish(publish.reply());
+                case FormationEffect.Query query -> send(query);
+                case FormationEffect.Report report -> log(report);
+                case FormationEffect.Refuse refuse -> throw refuse(refuse);
+                case null -> effects.addAll(awaitEvent());
+                case FormationEffect.Form form -> {
+                    return form(form, formatter);
+                }
             }
         }
     }

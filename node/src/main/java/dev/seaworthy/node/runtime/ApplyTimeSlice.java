@@ -43,7 +43,7 @@ public final class ApplyTimeSlice implements WorkBudget {
 
     /** Counts an answer as taken when its future completes, and returns the future for the user. */
     public CompletableFuture<ReadOutcome> takenOnCompletion(CompletableFuture<ReadOutcome> answer) {
-        CompletableFuture<ReadOutcome> unused =
+        CompletableFuture<ReadOutcome> _ =
                 answer.whenComplete((outcome, failure) -> untakenBytes.addAndGet(-bytes(outcome)));
         // If the caller could end this one, by a timeout for example, its answer would never count as taken.
         return answer.copy();

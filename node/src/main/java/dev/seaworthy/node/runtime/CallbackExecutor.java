@@ -172,7 +172,7 @@ public final class CallbackExecutor {
             holder = Holder.EXECUTOR;
         }
         try {
-            ScheduledFuture<?> unused =
+            ScheduledFuture<?> _ =
                     ((ScheduledExecutorService) executor).schedule(this::runPending, 0, TimeUnit.NANOSECONDS);
             return true;
         } catch (RuntimeException | Error e) {

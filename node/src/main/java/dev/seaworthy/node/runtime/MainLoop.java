@@ -232,7 +232,7 @@ public final class MainLoop<T> {
     /** Netty runs up to 64 tasks before it looks at the clock, but a timer only after it has served the sockets. */
     private void yieldToNetwork() {
         yielding = true;
-        Future<?> unused = thread.schedule(
+        Future<?> _ = thread.schedule(
                 () -> {
                     yielding = false;
                     runOnce();

@@ -29,7 +29,7 @@ final class AcceptPause extends ChannelInboundHandlerAdapter {
         }
         ChannelConfig config = listening.channel().config();
         config.setAutoRead(false);
-        ScheduledFuture<?> unused =
+        ScheduledFuture<?> _ =
                 listening.executor().schedule(() -> config.setAutoRead(true), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         long now = System.nanoTime();
         if (now - warnedNanos >= WARNING_NANOS) {

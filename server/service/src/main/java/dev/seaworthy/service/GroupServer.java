@@ -167,7 +167,7 @@ public final class GroupServer implements AutoCloseable {
         clientAddress = listeners.addresses().get(0);
         register(wanted);
         LOG.info("host {} serves clients at {}", nodeId(), clientAddress);
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 events.halt().thenRun(() -> new Thread(this::close, "seaworthy-halt-" + nodeId()).start());
     }
 
@@ -181,7 +181,7 @@ public final class GroupServer implements AutoCloseable {
                 new HostPort(isWildcard ? peer.host() : clientHost, clientAddress.port()).toString(),
                 wanted.zone);
         boolean mayBeFirst = !wanted.zone.isEmpty() || addresses.hasFile();
-        boolean unused = host.onHostThread(it -> it.registry().describe(own, mayBeFirst, addresses::onRecords));
+        boolean _ = host.onHostThread(it -> it.registry().describe(own, mayBeFirst, addresses::onRecords));
     }
 
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
@@ -236,7 +236,7 @@ public final class GroupServer implements AutoCloseable {
     /** Empty if the host's thread does not answer at once, because a scrape must not wait for it. */
     private List<Evaluator> evaluators() {
         CompletableFuture<List<Evaluator>> all = new CompletableFuture<>();
-        boolean unused = host.onHostThread(it -> all.complete(running.evaluators()));
+        boolean _ = host.onHostThread(it -> all.complete(running.evaluators()));
         return all.completeOnTimeout(List.of(), SCRAPE_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -167,7 +167,7 @@ public final class KvServer implements AutoCloseable {
                         listeners, ops, core.isTyped() ? startGateway(member, services) : ServiceGateway.Backend.NONE);
             }
 
-            CompletableFuture<Void> unused = node.status()
+            CompletableFuture<Void> _ = node.status()
                     .thenAccept(now -> addresses.setListener(now.replica().configuration(), node::addresses));
             addresses.keepSaved(threads.files());
             monitored.onStarted(
@@ -203,7 +203,7 @@ public final class KvServer implements AutoCloseable {
             health.onBlocked(blocked);
             core.calls().setBlocked(blocked);
         });
-        Future<?> unused =
+        Future<?> _ =
                 threads.clients().scheduleWithFixedDelay(watchdog::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
     }
 

@@ -44,7 +44,7 @@ public final class KvSession implements AutoCloseable {
         this.timeout = timeout;
         granted = (ClientEffect.LeaseGranted) keepAlive.await(LeaseGrantRequest.getDefaultInstance(), true);
         // Not on a shared pool, which the application may keep busy just then.
-        CompletableFuture<Void> unused = keepAlive
+        CompletableFuture<Void> _ = keepAlive
                 .outcome()
                 .thenAcceptAsync(
                         lost -> end.completeExceptionally(
@@ -141,7 +141,7 @@ public final class KvSession implements AutoCloseable {
     private <Q extends Message, R extends Message> R whileOpen(Rpc<Q, R> rpc, RetryPolicy policy) {
         BlockingRequest call = client.submit(rpc, policy, ClientLoop.NO_TIMEOUT);
         // Unlike a stage of its own, this one is removed from the session when there is an answer.
-        CompletableFuture<Object> unused =
+        CompletableFuture<Object> _ =
                 CompletableFuture.anyOf(end, call.outcome()).whenComplete((closed, failure) -> call.cancel());
         try {
             return fromSameCluster(call.awaitResponse(rpc.method(), rpc.request(), true));

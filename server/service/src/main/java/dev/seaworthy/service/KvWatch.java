@@ -24,7 +24,7 @@ public final class KvWatch implements AutoCloseable {
             Predicate<WatchResponse> listener) {
         ClientLoop loop = KvClient.loopFor(members);
         end = new WatchSubscription(what, listener, failure -> KvClientException.lost(failure.reason())).start(loop);
-        CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> {
+        CompletableFuture<Void> _ = end.whenComplete((closed, failure) -> {
             CompletableFuture<Void> ignored = loop.close();
         });
     }

@@ -68,7 +68,7 @@ final class LocalServers<S> {
                 new ExecutorCompletionService<>(task -> threads.add(new Thread(task, "seaworthy-start")));
         for (long id : peers.keySet()) {
             Starter<S> starter = starters.apply(id);
-            Future<S> unused = starts.submit(() -> launch(id, starter));
+            Future<S> _ = starts.submit(() -> launch(id, starter));
         }
         threads.forEach(Thread::start);
         try {

@@ -102,8 +102,7 @@ final class MemberAddresses {
 
     /** Writes the address file later if it cannot be written when the addresses change. */
     void keepSaved(ScheduledExecutorService timer) {
-        ScheduledFuture<?> unused =
-                timer.scheduleWithFixedDelay(this::save, SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::save, SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Writes the address file, unless it is up to date. */

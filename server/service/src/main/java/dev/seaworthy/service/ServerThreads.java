@@ -9,7 +9,6 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -93,7 +92,7 @@ record ServerThreads(
         queries.shutdown();
         watchers.shutdown();
         passwords.shutdown();
-        Future<?> unused = clients.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS);
+        var _ = clients.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS);
         try {
             boolean unusedEnded = files.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -160,7 +160,7 @@ class AuthAtMembersTest {
         AuthGrpc.newBlockingStub(root).userRevokeRole(REVOKE);
 
         var answer = ann.query(QueryRequest.getDefaultInstance());
-        var unused = health(follower); // on the same connection, so the query has been admitted
+        var _ = health(follower); // on the same connection, so the query has been admitted
         freed.complete(null);
         Throwable refusal = assertThrows(ExecutionException.class, answer::get);
         assertEquals(

@@ -342,7 +342,7 @@ class GrpcEndpointsTest {
     }
 
     /**
-     * With TLS 1.3, a client learns that it is refused only after its handshake. JDK 17's HTTP/2 client sometimes
+     * With TLS 1.3, a client learns that it is refused only after its handshake. The JDK's HTTP/2 client sometimes
      * misses that, and waits forever on the closed connection, so this uses a socket.
      */
     private static boolean isAnswered(URI page, String protocol, TlsFiles files) throws IOException {

@@ -290,7 +290,7 @@ class LargeRangeTest {
         try {
             for (int i = 0; i < 5; i++) {
                 channels.add(smallWindowChannel());
-                PausedCall<?> unused = new PausedCall<>(channels.get(i), KVGrpc.getRangeMethod());
+                var _ = new PausedCall<>(channels.get(i), KVGrpc.getRangeMethod());
                 PausedCall<?> unusedToo = new PausedCall<>(channels.get(i), KVGrpc.getRangeStreamMethod());
             }
             long grown = heapAndDirectMemory() - before;

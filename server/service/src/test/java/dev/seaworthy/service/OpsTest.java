@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -265,7 +264,7 @@ class OpsTest {
         awaitReady(3);
         assertEquals(1, metrics(3).get("seaworthy_node_answers"));
         Directories.delete(servers.data(3).resolve("snapshots"));
-        CompletableFuture<?> unused = servers.server(3).takeSnapshot();
+        var _ = servers.server(3).takeSnapshot();
         servers.server(3).awaitHalt();
         assertEquals(0, metrics(3).get("seaworthy_node_answers"));
     }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
-import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeRequest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +81,7 @@ class RollingRestartTest {
         try (KvClient client = new KvClient(servers.addresses(), Optional.empty(), Duration.ofSeconds(20))) {
             long last = 0;
             while (!done.get()) {
-                PutResponse unused = client.callMutating(
+                var _ = client.callMutating(
                         KVGrpc.getPutMethod(),
                         PutRequest.newBuilder()
                                 .setKey(key)

@@ -55,7 +55,7 @@ final class MemberMeters implements MeterBinder, AutoCloseable {
         if (prometheus != null) {
             prometheus.register(metrics);
         }
-        var unused = poller.scheduleWithFixedDelay(this::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+        var _ = poller.scheduleWithFixedDelay(this::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

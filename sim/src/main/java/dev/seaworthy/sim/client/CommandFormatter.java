@@ -18,36 +18,32 @@ public final class CommandFormatter {
 
     /** The command in words, such as {@code grant lease 2 for 1 s} or {@code put k0 c1.3}. */
     public static String of(KvCommand command) {
-        if (command instanceof UserCommand users) {
-            return users.by().user() + ": " + of(users.command());
-        } else if (command instanceof LeaseCommand lease) {
-            return format(lease);
-        } else if (command instanceof AuthCommand auth) {
-            return format(auth);
-        } else if (command instanceof Put put) {
-            return "put " + text(put.key()) + " " + (put.value() == null ? "its value" : text(put.value()))
-                    + (put.lease() == 0 ? "" : " with lease " + put.lease())
-                    + (put.keepsLease() ? " and its lease" : "");
-        } else if (command instanceof DeleteRange delete) {
-            return "delete "
-                    + (delete.keys().isSingle()
-                            ? text(delete.keys().first())
-                            : delete.keys().toString());
-        } else if (command instanceof Compact compact) {
-            return "compact at " + compact.revision();
-        }
-        return format((Transaction) command);
+        return switch (command) {
+            case UserCommand users -> users.by().user() + ": " + of(users.command());
+            case LeaseCommand lease -> format(lease);
+            case AuthCommand auth -> format(auth);
+            case Put put ->
+                "put " + text(put.key()) + " " + (put.value() == null ? "its value" : text(put.value()))
+                        + (put.lease() == 0 ? "" : " with lease " + put.lease())
+                        + (put.keepsLease() ? " and its lease" : "");
+            case DeleteRange delete ->
+                "delete "
+                        + (delete.keys().isSingle()
+                                ? text(delete.keys().first())
+                                : delete.keys().toString());
+            case Compact compact -> "compact at " + compact.revision();
+            case Transaction transaction -> format(transaction);
+        };
     }
 
     private static String format(LeaseCommand command) {
-        if (command instanceof LeaseCommand.Grant grant) {
-            return "grant lease " + grant.id() + " for " + grant.ttlSeconds() + " s";
-        } else if (command instanceof LeaseCommand.Revoke revoke) {
-            return "revoke lease " + revoke.id();
-        } else if (command instanceof LeaseCommand.Renew renew) {
-            return "renew leases " + renew.ids();
-        }
-        return command instanceof LeaseCommand.Expire ? "expire leases" : "enable leases";
+        return switch (command) {
+            case LeaseCommand.Grant grant -> "grant lease " + grant.id() + " for " + grant.ttlSeconds() + " s";
+            case LeaseCommand.Revoke revoke -> "revoke lease " + revoke.id();
+            case LeaseCommand.Renew renew -> "renew leases " + renew.ids();
+            case LeaseCommand.Expire _ -> "expire leases";
+            case LeaseCommand.Enable _ -> "enable leases";
+        };
     }
 
     private static String format(AuthCommand command) {

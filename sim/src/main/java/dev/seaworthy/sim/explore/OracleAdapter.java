@@ -67,39 +67,40 @@ final class OracleAdapter implements DurableView {
         if (violated != null) {
             return;
         }
-        if (what instanceof Observation.Decided it) {
-            oracles.onEffect(node, it.effect());
-            conducts[node].decided(it.effect());
-        } else if (what instanceof Observation.Left it) {
-            oracles.onSent(node, it.message());
-        } else if (what instanceof Observation.Got it) {
-            oracles.onReceived(node, it.message());
-            conducts[node].received(it.message());
-        } else if (what instanceof Observation.MoveEnded) {
-            conducts[node].moveEnded();
-        } else if (what instanceof Observation.Elapsed) {
-            for (int each = 1; each < conducts.length; each++) {
-                conducts[each].elapse();
+        switch (what) {
+            case Observation.Decided it -> {
+                oracles.onEffect(node, it.effect());
+                conducts[node].decided(it.effect());
             }
-        } else if (what instanceof Observation.Durable it) {
-            disks[node] = it.disk();
-            oracles.onDurable(node);
-        } else if (what instanceof Observation.Appended it) {
-            oracles.onAppended(node, it.entry());
-            if (it.asLeader()) {
-                oracles.onLed(node, it.entry(), ClocklessCore.NOW);
+            case Observation.Left it -> oracles.onSent(node, it.message());
+            case Observation.Got it -> {
+                oracles.onReceived(node, it.message());
+                conducts[node].received(it.message());
             }
-        } else if (what instanceof Observation.Booted it) {
-            oracles.onStarted(node, it.disk(), blueprint.capabilities());
-            conducts[node] = new ClocklessConformance(oracles, blueprint.options(node, 0));
-        } else if (what instanceof Observation.PowerLost) {
-            oracles.onCrashed(node);
-        } else if (what instanceof Observation.ChangeAsked it) {
-            oracles.membershipAsked(node, it.change());
-        } else if (what instanceof Observation.Threw it) {
-            violated = it.violated();
-        } else {
-            observeStateMachine(node, what);
+            case Observation.MoveEnded _ -> conducts[node].moveEnded();
+            case Observation.Elapsed _ -> {
+                for (int each = 1; each < conducts.length; each++) {
+                    conducts[each].elapse();
+                }
+            }
+            case Observation.Durable it -> {
+                disks[node] = it.disk();
+                oracles.onDurable(node);
+            }
+            case Observation.Appended it -> {
+                oracles.onAppended(node, it.entry());
+                if (it.asLeader()) {
+                    oracles.onLed(node, it.entry(), ClocklessCore.NOW);
+                }
+            }
+            case Observation.Booted it -> {
+                oracles.onStarted(node, it.disk(), blueprint.capabilities());
+                conducts[node] = new ClocklessConformance(oracles, blueprint.options(node, 0));
+            }
+            case Observation.PowerLost _ -> oracles.onCrashed(node);
+            case Observation.ChangeAsked it -> oracles.membershipAsked(node, it.change());
+            case Observation.Threw it -> violated = it.violated();
+            default -> observeStateMachine(node, what);
         }
     }
 

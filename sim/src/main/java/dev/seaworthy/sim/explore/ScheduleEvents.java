@@ -53,31 +53,34 @@ final class ScheduleEvents {
     void observe(int move, int node, Observation what, RaftCore core) {
         nanos = move * ReplayResult.MOVE_NANOS;
         EventEmitter narrator = narrators.get(node);
-        if (what instanceof Observation.Decided it) {
-            emit(narrator.decided(it.effect(), core));
-        } else if (what instanceof Observation.Left it) {
-            emit(narrator.sent(it.message()));
-            frames.put(it.message(), events.size());
-            emit(new MessageEvent.Routed(
-                    node, ClusterTemplate.node(it.message().to()), events.size(), MessageEvent.Fate.LOST, -1, -1));
-        } else if (what instanceof Observation.Got it) {
-            arrive(frames.get(it.message()));
-            emit(narrator.received(it.message(), core));
-        } else if (what instanceof Observation.Submitted it) {
-            emit(StoredEntries.submitted(node, it.batch(), command -> Optional.of("a command")));
-        } else if (what instanceof Observation.Durable it) {
-            emit(StoredEntries.synced(node, it.io(), it.disk().hardState()));
-        } else if (what instanceof Observation.Booted it) {
-            narrators.put(node, new EventEmitter(node));
-            emit(StoredEntries.started(node, it.disk(), command -> Optional.of("a command")));
-        } else if (what instanceof Observation.PowerLost it) {
-            emit(new MachineEvent.Crashed(node, it.batches(), it.batches(), 0));
-        } else if (what instanceof Observation.ChangeAsked it) {
-            String voters =
-                    it.change().target().voters().stream().map(MemberName::of).collect(Collectors.joining(", "));
-            emit(new OperatorEvent.Asked(node, "to change the voters to " + voters));
-        } else {
-            observeStateMachine(node, what);
+        switch (what) {
+            case Observation.Decided it -> emit(narrator.decided(it.effect(), core));
+            case Observation.Left it -> {
+                emit(narrator.sent(it.message()));
+                frames.put(it.message(), events.size());
+                emit(new MessageEvent.Routed(
+                        node, ClusterTemplate.node(it.message().to()), events.size(), MessageEvent.Fate.LOST, -1, -1));
+            }
+            case Observation.Got it -> {
+                arrive(frames.get(it.message()));
+                emit(narrator.received(it.message(), core));
+            }
+            case Observation.Submitted it ->
+                emit(StoredEntries.submitted(node, it.batch(), command -> Optional.of("a command")));
+            case Observation.Durable it ->
+                emit(StoredEntries.synced(node, it.io(), it.disk().hardState()));
+            case Observation.Booted it -> {
+                narrators.put(node, new EventEmitter(node));
+                emit(StoredEntries.started(node, it.disk(), command -> Optional.of("a command")));
+            }
+            case Observation.PowerLost it -> emit(new MachineEvent.Crashed(node, it.batches(), it.batches(), 0));
+            case Observation.ChangeAsked it -> {
+                String voters = it.change().target().voters().stream()
+                        .map(MemberName::of)
+                        .collect(Collectors.joining(", "));
+                emit(new OperatorEvent.Asked(node, "to change the voters to " + voters));
+            }
+            default -> observeStateMachine(node, what);
         }
     }
 

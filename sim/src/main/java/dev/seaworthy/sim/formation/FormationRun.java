@@ -203,7 +203,7 @@ final class FormationRun {
 
     private boolean accepts(Machine machine) {
         try {
-            Formation unused = new Formation(machine.list, machine.stored, 1);
+            var _ = new Formation(machine.list, machine.stored, 1);
             return true;
         } catch (IllegalArgumentException e) {
             probes.add(Probe.LIST_CHANGED_AFTER_PROMISE);
@@ -269,30 +269,30 @@ final class FormationRun {
     }
 
     private void execute(Machine machine, FormationEffect effect) {
-        if (effect instanceof FormationEffect.Persist persist) {
-            oracles.onPersist(nowNanos, machine, persist.state());
-            write(
-                    machine,
-                    () -> {
-                        machine.stored = Optional.of(persist.state());
-                        oracles.onStored(machine);
-                    },
-                    () -> step(machine, machine.formation::onPersisted));
-        } else if (effect instanceof FormationEffect.Publish publish) {
-            oracles.onPublish(machine, publish.reply());
-            machine.published = publish.reply();
-        } else if (effect instanceof FormationEffect.Query query) {
-            query(machine, query);
-        } else if (effect instanceof FormationEffect.Report report) {
-            machine.lastReport = report;
-        } else if (effect instanceof FormationEffect.Refuse refuse) {
-            refuse(machine, refuse);
-        } else {
-            FormationEffect.Form form = (FormationEffect.Form) effect;
-            oracles.onForm(machine, form);
-            probes.add(Probe.FORMED);
-            machine.formation = null;
-            write(machine, () -> machine.data = form, () -> {});
+        switch (effect) {
+            case FormationEffect.Persist persist -> {
+                oracles.onPersist(nowNanos, machine, persist.state());
+                write(
+                        machine,
+                        () -> {
+                            machine.stored = Optional.of(persist.state());
+                            oracles.onStored(machine);
+                        },
+                        () -> step(machine, machine.formation::onPersisted));
+            }
+            case FormationEffect.Publish publish -> {
+                oracles.onPublish(machine, publish.reply());
+                machine.published = publish.reply();
+            }
+            case FormationEffect.Query query -> query(machine, query);
+            case FormationEffect.Report report -> machine.lastReport = report;
+            case FormationEffect.Refuse refuse -> refuse(machine, refuse);
+            case FormationEffect.Form form -> {
+                oracles.onForm(machine, form);
+                probes.add(Probe.FORMED);
+                machine.formation = null;
+                write(machine, () -> machine.data = form, () -> {});
+            }
         }
     }
 

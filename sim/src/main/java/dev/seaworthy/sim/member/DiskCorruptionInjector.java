@@ -187,7 +187,7 @@ final class DiskCorruptionInjector {
             } else {
                 disk().failAfter(draws.below(WRITES_OF_START_MAX));
             }
-            String unused = storage().refusal();
+            var _ = storage().refusal();
             world.machine(node.id).failPower(incarnation - (attempt << Short.SIZE));
         }
         mustRecover |= !repeats;

@@ -71,61 +71,64 @@ public final class EventEmitter {
     }
 
     private RunEvent ofStorage(Effect effect) {
-        if (effect instanceof Effect.SaveHardState it) {
-            HardState state = it.state();
-            Sentence.Name vote = state.votedFor() == null ? null : MemberName.in(state.votedFor());
-            return new ProtocolEvent.HardStateSaved(
-                    node, state.term(), vote, state.incarnation(), state.recovering(), it.ioSeq());
-        } else if (effect instanceof Effect.TruncateLog it) {
-            return new ProtocolEvent.EntriesRemoved(node, it.fromIndex(), it.ioSeq());
-        } else if (effect instanceof Effect.AppendLog it) {
-            return new ProtocolEvent.EntriesAppended(node, it.firstIndex(), it.lastIndex(), it.ioSeq());
-        } else if (effect instanceof Effect.AppendOwn it) {
-            String what = it.configuration() == null
-                    ? "no-op"
-                    : members(it.configuration()).toString();
-            return new ProtocolEvent.OwnEntryAppended(node, it.index(), what, it.ioSeq());
-        } else if (effect instanceof Effect.CompactLog it) {
-            return new ProtocolEvent.LogCompacted(
-                    node, it.snapshot().last().index(), it.base().index(), it.ioSeq());
-        } else if (effect instanceof Effect.InstallSnapshot it) {
-            return new ProtocolEvent.SnapshotInstalled(
-                    node, it.snapshot().last().index(), it.ioSeq());
-        } else if (effect instanceof Effect.FinishSnapshot it) {
-            return step("has received the whole snapshot of entry "
-                    + it.snapshot().last().index());
-        } else if (effect instanceof Effect.DropSnapshot it) {
-            return step("drops the snapshot of entry " + it.snapshot().last().index());
-        }
-        return null;
+        return switch (effect) {
+            case Effect.SaveHardState it -> {
+                HardState state = it.state();
+                Sentence.Name vote = state.votedFor() == null ? null : MemberName.in(state.votedFor());
+                yield new ProtocolEvent.HardStateSaved(
+                        node, state.term(), vote, state.incarnation(), state.recovering(), it.ioSeq());
+            }
+            case Effect.TruncateLog it -> new ProtocolEvent.EntriesRemoved(node, it.fromIndex(), it.ioSeq());
+            case Effect.AppendLog it ->
+                new ProtocolEvent.EntriesAppended(node, it.firstIndex(), it.lastIndex(), it.ioSeq());
+            case Effect.AppendOwn it -> {
+                String what = it.configuration() == null
+                        ? "no-op"
+                        : members(it.configuration()).toString();
+                yield new ProtocolEvent.OwnEntryAppended(node, it.index(), what, it.ioSeq());
+            }
+            case Effect.CompactLog it ->
+                new ProtocolEvent.LogCompacted(
+                        node, it.snapshot().last().index(), it.base().index(), it.ioSeq());
+            case Effect.InstallSnapshot it ->
+                new ProtocolEvent.SnapshotInstalled(node, it.snapshot().last().index(), it.ioSeq());
+            case Effect.FinishSnapshot it ->
+                step("has received the whole snapshot of entry "
+                        + it.snapshot().last().index());
+            case Effect.DropSnapshot it ->
+                step("drops the snapshot of entry " + it.snapshot().last().index());
+            default -> null;
+        };
     }
 
     /** Entries, chunks and messages that need not wait become events when they are sent or received. */
     private RunEvent ofProtocol(Effect effect, RaftCore core) {
-        if (effect instanceof Effect.Send it && it.afterIo() != 0) {
-            return new MessageEvent.Held(node, PacketFactory.of(it.message()), it.afterIo(), reasons.of(it.message()));
-        } else if (effect instanceof Effect.AdvanceCommit it) {
-            return new ProtocolEvent.Committed(node, it.commitIndex(), recount.copies(it.commitIndex(), core));
-        } else if (effect instanceof Effect.ReadReady it) {
-            boolean byLease = recount.counts() && core.holdsLease();
-            QuorumCount count = byLease ? null : recount.acknowledgements(it.sequence(), core);
-            return new ProtocolEvent.ReadConfirmed(node, it.sequence(), it.readIndex(), byLease, count);
-        } else if (effect instanceof Effect.ReadFailed it) {
-            return step("fails read " + it.sequence() + ": " + it.reason().sentence());
-        } else if (effect instanceof Effect.ChangeRole it) {
-            return new ProtocolEvent.RoleChanged(node, it.role().name(), it.term(), it.leaderId(), why(it.reason()));
-        } else if (effect instanceof Effect.ActivateConfiguration it) {
-            return new ProtocolEvent.ConfigurationUsed(
-                    node, it.index(), members(it.configuration()), recount.before(it.index()));
-        } else if (effect instanceof Effect.EndTransfer it) {
-            String target = it.target() == null ? "nobody" : MemberName.of(it.target());
-            return step("ends the transfer to " + target + ": " + it.reason().sentence());
-        } else if (effect instanceof Effect.Ignore it) {
-            return new MessageEvent.Ignored(node, PacketFactory.of(it.message()), why(it.reason()));
-        } else if (effect instanceof Effect.Halt it) {
-            return new ProtocolEvent.Halted(node, it.code().name(), it.evidence());
-        }
-        return null;
+        return switch (effect) {
+            case Effect.Send it
+            when it.afterIo() != 0 ->
+                new MessageEvent.Held(node, PacketFactory.of(it.message()), it.afterIo(), reasons.of(it.message()));
+            case Effect.AdvanceCommit it ->
+                new ProtocolEvent.Committed(node, it.commitIndex(), recount.copies(it.commitIndex(), core));
+            case Effect.ReadReady it -> {
+                boolean byLease = recount.counts() && core.holdsLease();
+                QuorumCount count = byLease ? null : recount.acknowledgements(it.sequence(), core);
+                yield new ProtocolEvent.ReadConfirmed(node, it.sequence(), it.readIndex(), byLease, count);
+            }
+            case Effect.ReadFailed it ->
+                step("fails read " + it.sequence() + ": " + it.reason().sentence());
+            case Effect.ChangeRole it ->
+                new ProtocolEvent.RoleChanged(node, it.role().name(), it.term(), it.leaderId(), why(it.reason()));
+            case Effect.ActivateConfiguration it ->
+                new ProtocolEvent.ConfigurationUsed(
+                        node, it.index(), members(it.configuration()), recount.before(it.index()));
+            case Effect.EndTransfer it -> {
+                String target = it.target() == null ? "nobody" : MemberName.of(it.target());
+                yield step("ends the transfer to " + target + ": " + it.reason().sentence());
+            }
+            case Effect.Ignore it -> new MessageEvent.Ignored(node, PacketFactory.of(it.message()), why(it.reason()));
+            case Effect.Halt it -> new ProtocolEvent.Halted(node, it.code().name(), it.evidence());
+            default -> null;
+        };
     }
 
     private RunEvent step(String line) {

@@ -56,42 +56,48 @@ final class AuthReference {
 
     /** Executes a command, and returns why it cannot be, or null. */
     Reason apply(AuthCommand command) {
-        if (command instanceof AuthCommand.Enable enable) {
-            if (!users.containsKey("root")) {
-                return Reason.ROOT_USER_MISSING;
-            } else if (!users.get("root").roles().contains("root")) {
-                return Reason.ROOT_ROLE_MISSING;
+        return switch (command) {
+            case AuthCommand.Enable enable -> {
+                if (!users.containsKey("root")) {
+                    yield Reason.ROOT_USER_MISSING;
+                } else if (!users.get("root").roles().contains("root")) {
+                    yield Reason.ROOT_ROLE_MISSING;
+                }
+                secret = enabled ? secret : enable.secret();
+                yield setEnabled(true);
             }
-            secret = enabled ? secret : enable.secret();
-            return setEnabled(true);
-        } else if (command instanceof AuthCommand.Disable) {
-            secret = new byte[0];
-            return setEnabled(false);
-        } else if (command instanceof AuthCommand.AddRole add) {
-            return roles.putIfAbsent(add.name(), ranges()) != null ? Reason.ROLE_EXISTS : succeed(true);
-        } else if (command instanceof AuthCommand.DeleteRole delete) {
-            if (enabled && delete.name().equals("root")) {
-                return Reason.ROOT_PROTECTED;
+            case AuthCommand.Disable _ -> {
+                secret = new byte[0];
+                yield setEnabled(false);
             }
-            if (roles.remove(delete.name()) == null) {
-                return Reason.ROLE_NOT_FOUND;
+            case AuthCommand.AddRole add ->
+                roles.putIfAbsent(add.name(), ranges()) != null ? Reason.ROLE_EXISTS : succeed(true);
+            case AuthCommand.DeleteRole delete -> {
+                if (enabled && delete.name().equals("root")) {
+                    yield Reason.ROOT_PROTECTED;
+                }
+                if (roles.remove(delete.name()) == null) {
+                    yield Reason.ROLE_NOT_FOUND;
+                }
+                users.replaceAll((name, user) -> withRoles(user, it -> it.remove(delete.name())));
+                yield succeed(true);
             }
-            users.replaceAll((name, user) -> withRoles(user, it -> it.remove(delete.name())));
-            return succeed(true);
-        } else if (command instanceof AuthCommand.GrantPermission grant) {
-            if (!roles.containsKey(grant.role())) {
-                return Reason.ROLE_NOT_FOUND;
+            case AuthCommand.GrantPermission grant -> {
+                if (!roles.containsKey(grant.role())) {
+                    yield Reason.ROLE_NOT_FOUND;
+                }
+                roles.get(grant.role()).put(grant.permission().keys(), grant.permission());
+                yield succeed(true);
             }
-            roles.get(grant.role()).put(grant.permission().keys(), grant.permission());
-            return succeed(true);
-        } else if (command instanceof AuthCommand.RevokePermission revoke) {
-            if (!roles.containsKey(revoke.role())) {
-                return Reason.ROLE_NOT_FOUND;
+            case AuthCommand.RevokePermission revoke -> {
+                if (!roles.containsKey(revoke.role())) {
+                    yield Reason.ROLE_NOT_FOUND;
+                }
+                Permission revoked = roles.get(revoke.role()).remove(revoke.keys());
+                yield revoked == null ? Reason.PERMISSION_NOT_GRANTED : succeed(true);
             }
-            Permission revoked = roles.get(revoke.role()).remove(revoke.keys());
-            return revoked == null ? Reason.PERMISSION_NOT_GRANTED : succeed(true);
-        }
-        return applyToUser(command);
+            default -> applyToUser(command);
+        };
     }
 
     private Reason applyToUser(AuthCommand command) {
@@ -188,24 +194,21 @@ final class AuthReference {
     }
 
     private boolean permits(User user, Object request, Iterable<KeyValue> pairs) {
-        if (request instanceof Put put) {
-            return permits(user, put.previous(), true, KeyRange.single(put.key()))
-                    && ownsLease(user, put.lease(), pairs);
-        } else if (request instanceof DeleteRange delete) {
-            return permits(user, delete.previous(), true, delete.keys());
-        } else if (request instanceof Range range) {
-            return permits(user, true, false, range.keys());
-        } else if (request instanceof Transaction transaction) {
-            List<KvOperation> all = new ArrayList<>(transaction.then());
-            all.addAll(transaction.otherwise());
-            return transaction.conditions().stream().allMatch(it -> permits(user, true, false, it.keys()))
-                    && all.stream().allMatch(it -> permits(user, it, pairs));
-        } else if (request instanceof LeaseCommand.Revoke revoke) {
-            return revoke.id() != Lease.STANDBY && ownsLease(user, revoke.id(), pairs);
-        } else if (request instanceof LeaseCommand.Grant grant) {
-            return grant.id() != Lease.STANDBY;
-        }
-        return !(request instanceof AuthCommand) && !(request instanceof HashAt);
+        return switch (request) {
+            case Put put ->
+                permits(user, put.previous(), true, KeyRange.single(put.key())) && ownsLease(user, put.lease(), pairs);
+            case DeleteRange delete -> permits(user, delete.previous(), true, delete.keys());
+            case Range range -> permits(user, true, false, range.keys());
+            case Transaction transaction -> {
+                List<KvOperation> all = new ArrayList<>(transaction.then());
+                all.addAll(transaction.otherwise());
+                yield transaction.conditions().stream().allMatch(it -> permits(user, true, false, it.keys()))
+                        && all.stream().allMatch(it -> permits(user, it, pairs));
+            }
+            case LeaseCommand.Revoke revoke -> revoke.id() != Lease.STANDBY && ownsLease(user, revoke.id(), pairs);
+            case LeaseCommand.Grant grant -> grant.id() != Lease.STANDBY;
+            default -> !(request instanceof AuthCommand) && !(request instanceof HashAt);
+        };
     }
 
     private boolean ownsLease(User user, long lease, Iterable<KeyValue> pairs) {

@@ -130,35 +130,38 @@ public final class KvReference {
 
     private KvReply apply(LeaseCommand command, long nowNanos) {
         List<Long> ttls = new ArrayList<>();
-        if (command instanceof LeaseCommand.Grant grant) {
-            if (leases.containsKey(grant.id())) {
-                return new Refusal(revision(), compacted, Reason.LEASE_EXISTS);
+        switch (command) {
+            case LeaseCommand.Grant grant -> {
+                if (leases.containsKey(grant.id())) {
+                    return new Refusal(revision(), compacted, Reason.LEASE_EXISTS);
+                }
+                leases.put(grant.id(), renewedLease(grant.id(), grant.ttlSeconds(), nowNanos));
+                ttls.add(grant.ttlSeconds());
             }
-            leases.put(grant.id(), renewedLease(grant.id(), grant.ttlSeconds(), nowNanos));
-            ttls.add(grant.ttlSeconds());
-        } else if (command instanceof LeaseCommand.Revoke revoke) {
-            if (!leases.containsKey(revoke.id())) {
-                return new Refusal(revision(), compacted, Reason.LEASE_NOT_FOUND);
+            case LeaseCommand.Revoke revoke -> {
+                if (!leases.containsKey(revoke.id())) {
+                    return new Refusal(revision(), compacted, Reason.LEASE_NOT_FOUND);
+                }
+                endLease(revoke.id());
             }
-            endLease(revoke.id());
-        } else if (command instanceof LeaseCommand.Renew renew) {
-            for (long id : renew.ids()) {
-                Lease lease = leases.get(id);
-                ttls.add(lease == null ? 0 : lease.ttlSeconds());
-                leases.computeIfPresent(id, (same, old) -> renewedLease(id, old.ttlSeconds(), nowNanos));
+            case LeaseCommand.Renew renew -> {
+                for (long id : renew.ids()) {
+                    Lease lease = leases.get(id);
+                    ttls.add(lease == null ? 0 : lease.ttlSeconds());
+                    leases.computeIfPresent(id, (same, old) -> renewedLease(id, old.ttlSeconds(), nowNanos));
+                }
             }
-        } else if (command instanceof LeaseCommand.Enable) {
-            hasLeases = true;
-        } else {
-            leases.values().stream()
-                    .filter(lease -> lease.deadlineNanos() <= nowNanos)
-                    .sorted(Comparator.comparingLong(Lease::deadlineNanos).thenComparingLong(Lease::id))
-                    .limit(limits.expiriesMax())
-                    .toList()
-                    .forEach(lease -> {
-                        endLease(lease.id());
-                        ttls.add(lease.ttlSeconds());
-                    });
+            case LeaseCommand.Enable _ -> hasLeases = true;
+            default ->
+                leases.values().stream()
+                        .filter(lease -> lease.deadlineNanos() <= nowNanos)
+                        .sorted(Comparator.comparingLong(Lease::deadlineNanos).thenComparingLong(Lease::id))
+                        .limit(limits.expiriesMax())
+                        .toList()
+                        .forEach(lease -> {
+                            endLease(lease.id());
+                            ttls.add(lease.ttlSeconds());
+                        });
         }
         return new KvReply.LeaseReply(revision(), ttls);
     }
@@ -358,17 +361,16 @@ public final class KvReference {
             boolean succeeded = transaction.conditions().stream().allMatch(this::holds);
             List<KvReply> replies = new ArrayList<>();
             for (KvOperation operation : succeeded ? transaction.then() : transaction.otherwise()) {
-                if (operation instanceof Put put) {
-                    replies.add(put(put));
-                } else if (operation instanceof DeleteRange delete) {
-                    List<KeyValue> gone = in(map, delete.keys());
-                    write(gone.isEmpty());
-                    gone.forEach(pair -> map.remove(pair.key()));
-                    replies.add(new DeleteReply(now(), gone.size(), delete.previous() ? gone : List.of()));
-                } else if (operation instanceof Range range) {
-                    replies.add(range(range));
-                } else {
-                    replies.add(run((Transaction) operation));
+                switch (operation) {
+                    case Put put -> replies.add(put(put));
+                    case DeleteRange delete -> {
+                        List<KeyValue> gone = in(map, delete.keys());
+                        write(gone.isEmpty());
+                        gone.forEach(pair -> map.remove(pair.key()));
+                        replies.add(new DeleteReply(now(), gone.size(), delete.previous() ? gone : List.of()));
+                    }
+                    case Range range -> replies.add(range(range));
+                    case Transaction nested -> replies.add(run(nested));
                 }
             }
             return new TransactionReply(now(), succeeded, replies);

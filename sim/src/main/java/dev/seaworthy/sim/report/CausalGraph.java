@@ -134,22 +134,25 @@ final class CausalGraph {
     }
 
     private void client(List<Integer> causes, int number, long atNanos, ClientEvent event) {
-        if (event instanceof RequestReceived request) {
-            String attempt = attempt(request, request.attempt());
-            add(causes, asked.getOrDefault(attempt, -1));
-            taken.put(attempt, number);
-        } else if (event instanceof AnswerReceived answer) {
-            add(causes, answered.getOrDefault(attempt(answer, answer.attempt()), -1));
-        } else if (event instanceof AnswerSent answer) {
-            String attempt = attempt(answer, answer.attempt());
-            add(causes, taken.getOrDefault(attempt, -1));
-            add(causes, at(turns, answer.place(), atNanos));
-            add(causes, at(starts, answer.place(), atNanos));
-            answered.put(attempt, number);
-        } else {
-            add(causes, at(starts, event.place(), atNanos));
-            if (event instanceof RequestSent request) {
-                asked.put(attempt(request, request.attempt()), number);
+        switch (event) {
+            case RequestReceived request -> {
+                String attempt = attempt(request, request.attempt());
+                add(causes, asked.getOrDefault(attempt, -1));
+                taken.put(attempt, number);
+            }
+            case AnswerReceived answer -> add(causes, answered.getOrDefault(attempt(answer, answer.attempt()), -1));
+            case AnswerSent answer -> {
+                String attempt = attempt(answer, answer.attempt());
+                add(causes, taken.getOrDefault(attempt, -1));
+                add(causes, at(turns, answer.place(), atNanos));
+                add(causes, at(starts, answer.place(), atNanos));
+                answered.put(attempt, number);
+            }
+            default -> {
+                add(causes, at(starts, event.place(), atNanos));
+                if (event instanceof RequestSent request) {
+                    asked.put(attempt(request, request.attempt()), number);
+                }
             }
         }
     }

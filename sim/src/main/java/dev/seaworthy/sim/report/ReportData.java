@@ -108,16 +108,15 @@ final class ReportData {
     }
 
     private void value(Object value) {
-        if (value instanceof Number number) {
-            json.value(number.longValue());
-        } else if (value instanceof Collection<?> elements) {
-            json.beginArray();
-            elements.forEach(this::value);
-            json.endArray();
-        } else if (value instanceof StoredEntry entry) {
-            value(List.of(entry.index(), entry.term(), entry.words()));
-        } else {
-            json.value(Objects.toString(value, null));
+        switch (value) {
+            case Number number -> json.value(number.longValue());
+            case Collection<?> elements -> {
+                json.beginArray();
+                elements.forEach(this::value);
+                json.endArray();
+            }
+            case StoredEntry entry -> value(List.of(entry.index(), entry.term(), entry.words()));
+            case null, default -> json.value(Objects.toString(value, null));
         }
     }
 

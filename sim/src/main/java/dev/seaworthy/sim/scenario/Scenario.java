@@ -2,7 +2,6 @@ package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
-import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.RecordDraft;
 import java.util.List;
@@ -90,7 +89,7 @@ public record Scenario(
         }
         if (hosts != null) {
             hosts.check(nodes, network, disk, faults);
-            HostOptions unused = hosts.options(limits, replica);
+            var _ = hosts.options(limits, replica);
             if (replica.hasLeases()
                     || machines.stream()
                             .anyMatch(it -> it.electionPriority() != 0 || it.capabilities() != Capabilities.ALL)) {

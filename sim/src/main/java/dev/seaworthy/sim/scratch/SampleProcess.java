@@ -94,7 +94,7 @@ public final class SampleProcess {
         Task<Report> task = otherLoader -> {
             // Two JVMs would otherwise give out the same identity hashes.
             for (int left = number; left > 0; left--) {
-                int unused = System.identityHashCode(new Object());
+                var _ = System.identityHashCode(new Object());
             }
             return new Report(sample.run(otherLoader, () -> {}), pairOrders());
         };

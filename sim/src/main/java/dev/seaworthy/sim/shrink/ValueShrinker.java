@@ -72,7 +72,7 @@ final class ValueShrinker {
         }
         IntStream.range(1, trigger.nth()).forEach(nth -> simpler.add(with(untimed, "trigger.nth", nth)));
         rounder(trigger.delayNanos()).forEach(nanos -> simpler.add(with(untimed, "trigger.delayNanos", nanos)));
-        return simpler;
+        return List.copyOf(simpler);
     }
 
     private static <T extends Record> T with(T part, String path, Object value) {

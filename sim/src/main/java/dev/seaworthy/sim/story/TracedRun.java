@@ -79,14 +79,13 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
         long sessionAskedAt = -1;
         for (Timed timed : events) {
             long operation;
-            if (timed.event() instanceof RequestSent request && request.client() == client) {
-                operation = request.operation();
-            } else if (timed.event() instanceof ClientEvent.OperationBegun it && it.client() == client) {
-                operation = it.operation();
-            } else if (timed.event() instanceof ClientEvent.OperationLeftOut left && left.client() == client) {
-                operation = left.operation();
-            } else {
-                continue;
+            switch (timed.event()) {
+                case RequestSent request when request.client() == client -> operation = request.operation();
+                case ClientEvent.OperationBegun it when it.client() == client -> operation = it.operation();
+                case ClientEvent.OperationLeftOut left when left.client() == client -> operation = left.operation();
+                default -> {
+                    continue;
+                }
             }
             if (operation < 0) {
                 sessionAskedAt = sessionAskedAt < 0 ? timed.atNanos() : sessionAskedAt;

@@ -52,6 +52,6 @@ public final class CaseCounts {
         if (one.faults().size() == 2) {
             names.add(cell(one.check(), "", one.faults().get(0), one.faults().get(1)));
         }
-        return names;
+        return List.copyOf(names);
     }
 }

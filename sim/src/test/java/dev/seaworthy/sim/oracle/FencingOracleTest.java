@@ -54,7 +54,7 @@ class FencingOracleTest {
                 revision);
         Put guarded = new Put(FencingOracle.GUARDED.getBytes(StandardCharsets.US_ASCII), new byte[0], false);
         Transaction write = new Transaction(List.of(held), List.of(guarded), List.of(guarded));
-        byte[] unused = store.apply(++index, 0, KvCodec.encode(write));
+        var _ = store.apply(++index, 0, KvCodec.encode(write));
         oracle.executed(index, write, store.view());
     }
 }

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
@@ -120,12 +121,13 @@ class ScenarioSchemaTest {
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final JsonNode text;
-    private final JsonSchema schema;
+    private final Schema schema;
 
     ScenarioSchemaTest() throws IOException {
         Path file = Path.of(System.getProperty("seaworthy.home"), "docs/scenario.schema.json");
         text = mapper.readTree(file.toFile());
-        schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(text);
+        schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(text.toString());
     }
 
     @Test
@@ -152,9 +154,9 @@ class ScenarioSchemaTest {
     }
 
     @Test
-    void handwrittenScenariosAreValid() throws IOException {
-        assertEquals(Set.of(), schema.validate(mapper.readTree(HandwrittenScenarioTest.MEMBERS)));
-        assertEquals(Set.of(), schema.validate(mapper.readTree(HandwrittenScenarioTest.HOSTS)));
+    void handwrittenScenariosAreValid() {
+        assertEquals(List.of(), schema.validate(HandwrittenScenarioTest.MEMBERS, InputFormat.JSON));
+        assertEquals(List.of(), schema.validate(HandwrittenScenarioTest.HOSTS, InputFormat.JSON));
     }
 
     @Test
@@ -227,7 +229,9 @@ class ScenarioSchemaTest {
             parent.set(
                     where.substring(where.lastIndexOf('/') + 1),
                     mapper.readTree(change.substring(change.indexOf(':') + 1)));
-            assertFalse(schema.validate(scenario).isEmpty(), () -> "the schema takes " + change);
+            assertFalse(
+                    schema.validate(scenario.toString(), InputFormat.JSON).isEmpty(),
+                    () -> "the schema takes " + change);
             assertTrue(isRefused(scenario.toString()), () -> "the code takes " + change);
         }
     }
@@ -242,7 +246,7 @@ class ScenarioSchemaTest {
     }
 
     private void assertValid(Scenario scenario) throws IOException {
-        assertEquals(Set.of(), schema.validate(mapper.readTree(ScenarioJson.write(scenario))));
+        assertEquals(List.of(), schema.validate(ScenarioJson.write(scenario), InputFormat.JSON));
     }
 
     private JsonNode definition(String name) {

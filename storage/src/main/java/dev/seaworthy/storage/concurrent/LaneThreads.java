@@ -60,7 +60,7 @@ public final class LaneThreads<L extends Enum<L>> {
             long timeoutNanos = timeoutsNanos.applyAsLong(lane.getKey());
             while (!pool.isTerminated() && System.nanoTime() - begunNanos < timeoutNanos) {
                 try {
-                    boolean unused = pool.awaitTermination(
+                    var _ = pool.awaitTermination(
                             timeoutNanos - (System.nanoTime() - begunNanos), TimeUnit.NANOSECONDS);
                 } catch (InterruptedException e) {
                     interrupted = true;

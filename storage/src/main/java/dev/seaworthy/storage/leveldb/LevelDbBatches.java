@@ -75,7 +75,7 @@ final class LevelDbBatches implements LevelDbLogScan.Visitor {
                 changes.onChange(key, value, at);
             }
         };
-        String unused = new LevelDbBatches(intactChunks).record(offset, data);
+        var _ = new LevelDbBatches(intactChunks).record(offset, data);
     }
 
     private void apply(ByteBuffer batch, int recordOffset) {

@@ -174,13 +174,13 @@ public final class LevelDbPairs {
     private static List<Block> indexedBlocks(RandomFile table) throws IOException {
         List<Block> blocks = new ArrayList<>();
         if (table.size() < FOOTER_BYTES) {
-            return blocks;
+            return List.of();
         }
         try {
             ByteBuffer footer = ByteBuffer.wrap(table.readFully(table.size() - FOOTER_BYTES, FOOTER_BYTES));
             Block unusedMetadata = Block.read(footer);
             visitBlock(table, Block.read(footer), (key, value, at) -> blocks.add(Block.read(ByteBuffer.wrap(value))));
-            return blocks;
+            return List.copyOf(blocks);
         } catch (IllegalArgumentException | BufferUnderflowException damaged) {
             return List.of();
         }

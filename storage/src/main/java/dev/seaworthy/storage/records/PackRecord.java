@@ -59,6 +59,6 @@ public final class PackRecord {
             records.add(Arrays.copyOfRange(value, at, at + size));
             at += size;
         }
-        return records;
+        return List.copyOf(records);
     }
 }

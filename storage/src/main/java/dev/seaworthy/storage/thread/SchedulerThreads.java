@@ -107,7 +107,7 @@ final class SchedulerThreads implements StorageWorkers {
                 long leftNanos = wakeNanos - (System.nanoTime() - originNanos);
                 if (leftNanos > 0) {
                     try {
-                        long unused = changed.awaitNanos(leftNanos);
+                        var _ = changed.awaitNanos(leftNanos);
                     } catch (InterruptedException e) {
                         // This thread ends only with the storage.
                     }

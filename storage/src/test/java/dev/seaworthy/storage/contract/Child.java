@@ -21,11 +21,9 @@ final class Child {
                 "-Xmx64m",
                 "-XX:-UsePerfData",
                 "-ea",
+                "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path")));
-        if (Runtime.version().feature() > 17) {
-            command.add(1, "--enable-native-access=ALL-UNNAMED");
-        }
         if (System.getProperty(LIBRARY) != null) {
             // Not this JVM's own, which may lie in a crash image that has been torn since.
             command.add(

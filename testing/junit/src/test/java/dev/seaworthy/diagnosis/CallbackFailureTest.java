@@ -37,7 +37,7 @@ class CallbackFailureTest {
 
     @SuppressWarnings("AlwaysThrows") // that is the planted mistake
     private static void parseBadDate() {
-        LocalDate unused = LocalDate.parse("2026-02-30");
+        var _ = LocalDate.parse("2026-02-30");
     }
 
     @ParameterizedTest

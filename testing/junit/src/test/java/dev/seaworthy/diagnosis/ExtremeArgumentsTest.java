@@ -237,6 +237,7 @@ class ExtremeArgumentsTest {
         assertEquals(List.of(), warnings(simulation(ExtremeArgumentsTest::allocatingWithinBudget)));
     }
 
+    @SuppressWarnings("LoopConditionChecker") // These loops are meant to be endless.
     private static Hall endless(Transaction tx) {
         return new Correct(tx) {
             @Override

@@ -37,10 +37,8 @@ class KotlinTest {
                 "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler",
                 "-no-stdlib",
                 "-no-reflect",
-                // JUnit has extensions that a newer compiler than 1.9 has written.
-                "-Xskip-metadata-version-check",
                 "-jvm-target",
-                "17",
+                "25",
                 "-classpath",
                 CLASS_PATH,
                 "-d",

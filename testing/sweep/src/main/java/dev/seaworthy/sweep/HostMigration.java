@@ -20,7 +20,7 @@ record HostMigration(Map<Long, Integer> written) implements Trial {
         HostMigration trial = new HostMigration(HostHistory.write(List.of(data), /* isDurable= */ false, random));
         String layout = Layouts.vary(files, random);
         Layouts.giveToNode(data);
-        return new Trial.Setup("one host" + layout, files.synced(), unused -> trial);
+        return new Trial.Setup("one host" + layout, files.synced(), _ -> trial);
     }
 
     @Override

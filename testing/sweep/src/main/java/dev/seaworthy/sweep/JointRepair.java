@@ -59,7 +59,7 @@ final class JointRepair implements Trial {
                     }
                 }
             }
-            flip(data, Values.of(SweptMember.KEYS, damagedSteps.remove(0)));
+            flip(data, Values.of(SweptMember.KEYS, damagedSteps.removeFirst()));
         }
         try (SweptMember deposed = create(Layouts.homeOf(files).resolve("deposed"), isDurable, random)) {
             deposed.commit(PADDING_BYTES);

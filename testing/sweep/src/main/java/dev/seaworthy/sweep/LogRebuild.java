@@ -21,7 +21,7 @@ record LogRebuild(Map<Long, Integer> written) implements Trial {
         LogRebuild trial = new LogRebuild(HostHistory.write(List.of(data), /* isDurable= */ false, random));
         String layout = Layouts.move(files, HostLogRebuild.logOf(data), random.nextInt(3));
         HostLogRebuild.request(data);
-        return new Trial.Setup("one host" + layout, files.synced(), unused -> trial);
+        return new Trial.Setup("one host" + layout, files.synced(), _ -> trial);
     }
 
     private static SweptCluster start(SimFileSystem files) {

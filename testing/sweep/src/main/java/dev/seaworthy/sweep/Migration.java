@@ -38,7 +38,7 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
         Migration trial =
                 new Migration(SweptMember.stepsIn(Layouts.dataOf(files.restart()), false), random.nextInt(3) == 0);
         Layouts.giveToNode(Layouts.dataOf(files));
-        return new Trial.Setup(description, files.synced(), unused -> trial);
+        return new Trial.Setup(description, files.synced(), _ -> trial);
     }
 
     @Override

@@ -78,7 +78,7 @@ final class Mistakes {
                     new LogEntry(1, 1, EntryKind.NOOP, new byte[0]), new LogEntry(2, 1, EntryKind.COMMAND, content));
             node.log().write(new StorageBatch(1, new HardState(1, null, 0, false), 0, null, entries));
             if (random.nextBoolean()) {
-                SnapshotMeta unused =
+                SnapshotMeta _ =
                         node.snapshots().save(new EntryId(1, 2), 0, 0, SweptMember.ALONE, out -> out.write(content));
             }
         }

@@ -169,7 +169,7 @@ final class SweptMember implements AutoCloseable {
         if (database != null && CompositeStateMachine.APPLICATION.matches(entry.payload())) {
             call(() -> database.applyMissing(List.of(entry), CompositeStateMachine.APPLICATION));
         } else {
-            byte[] unused = state.apply(entry.index(), entry.timeNanos(), entry.payload());
+            var _ = state.apply(entry.index(), entry.timeNanos(), entry.payload());
         }
     }
 
@@ -188,7 +188,7 @@ final class SweptMember implements AutoCloseable {
         if (choice == 0) {
             takeSnapshot(retained.get(random.nextInt(retained.size())));
         } else if (choice == 1) {
-            boolean unused = directory.log().freeSpace();
+            var _ = directory.log().freeSpace();
         }
     }
 

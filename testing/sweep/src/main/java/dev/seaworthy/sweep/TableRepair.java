@@ -80,7 +80,7 @@ final class TableRepair implements Trial {
             return;
         }
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        byte[] unused = state.apply(1, 0, SweptMember.put(IMPORTED, 1, 0));
+        var _ = state.apply(1, 0, SweptMember.put(IMPORTED, 1, 0));
         new MemberData(
                         SweptMember.IDENTITY,
                         SweptMember.ALONE,

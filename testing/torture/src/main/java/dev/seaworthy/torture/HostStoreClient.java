@@ -51,7 +51,7 @@ record HostStoreClient(GroupClient writer, KvClient reader, List<HostPort> reade
 
     @Override
     public void put(String key, String value) {
-        String unused = execute("put", key, value);
+        var _ = execute("put", key, value);
     }
 
     @Override

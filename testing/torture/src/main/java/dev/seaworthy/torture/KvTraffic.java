@@ -85,7 +85,7 @@ public final class KvTraffic {
         }
         List<HostPort> all = new ArrayList<>(endpoints);
         Collections.rotate(all, client);
-        return all;
+        return List.copyOf(all);
     }
 
     /**

@@ -7,7 +7,6 @@ import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.DeleteRangeResponse;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
-import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.RequestOp;
@@ -25,7 +24,7 @@ record MemberStoreClient(KvClient client) implements StoreClient {
 
     @Override
     public void put(String key, String value) {
-        PutResponse unused = write(KVGrpc.getPutMethod(), putOf(key, value));
+        var _ = write(KVGrpc.getPutMethod(), putOf(key, value));
     }
 
     @Override

@@ -111,7 +111,7 @@ final class TortureClient {
     private boolean recordCall(String function, String key, Object input, boolean write, Callable<Object> call) {
         long from = System.nanoTime();
         try {
-            Object unused = recorder.call(function, key, input, () -> {
+            Object _ = recorder.call(function, key, input, () -> {
                 try {
                     return call.call();
                 } catch (StoreClient.CallFailedException e) {

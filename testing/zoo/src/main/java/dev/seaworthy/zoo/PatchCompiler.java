@@ -35,7 +35,7 @@ import javax.tools.ToolProvider;
 public final class PatchCompiler implements AutoCloseable {
     private static final int ERRORS_SHOWN_MAX = 3;
     private static final List<String> OPTIONS =
-            List.of("--release", "17", "-proc:none", "-encoding", "UTF-8", "-g", "-nowarn", "-classpath");
+            List.of("--release", "25", "-proc:none", "-encoding", "UTF-8", "-g", "-nowarn", "-classpath");
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final Path home;

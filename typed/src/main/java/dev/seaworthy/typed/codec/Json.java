@@ -86,25 +86,26 @@ public record Json(String text) {
     }
 
     private static void write(JsonGenerator out, Object value) throws IOException {
-        if (value instanceof Map<?, ?> fields) {
-            out.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                if (field.getValue() != null) {
-                    out.writeFieldName(field.getKey().toString());
-                    write(out, field.getValue());
+        switch (value) {
+            case Map<?, ?> fields -> {
+                out.writeStartObject();
+                for (Map.Entry<?, ?> field : fields.entrySet()) {
+                    if (field.getValue() != null) {
+                        out.writeFieldName(field.getKey().toString());
+                        write(out, field.getValue());
+                    }
                 }
+                out.writeEndObject();
             }
-            out.writeEndObject();
-        } else if (value instanceof List<?> elements) {
-            out.writeStartArray();
-            for (Object element : elements) {
-                write(out, element);
+            case List<?> elements -> {
+                out.writeStartArray();
+                for (Object element : elements) {
+                    write(out, element);
+                }
+                out.writeEndArray();
             }
-            out.writeEndArray();
-        } else if (value instanceof Json || value instanceof Number || value instanceof Boolean) {
-            out.writeRawValue(value.toString());
-        } else {
-            out.writeString(value.toString());
+            case Json _, Number _, Boolean _ -> out.writeRawValue(value.toString());
+            default -> out.writeString(value.toString());
         }
     }
 

@@ -14,7 +14,7 @@ record RetiredCodec(int since, String placeholder) implements Codec {
             throw new IllegalArgumentException(name + " must be JSON of the old type, such as 0, [] or \"\"");
         }
         RetiredCodec codec = new RetiredCodec(retired.since(), json);
-        Object unused = Decoder.decode(name, json.getBytes(StandardCharsets.UTF_8), 1, codec::read);
+        Object _ = Decoder.decode(name, json.getBytes(StandardCharsets.UTF_8), 1, codec::read);
         return codec;
     }
 

@@ -204,7 +204,7 @@ public final class OutboxRelay implements OutboxListener {
 
     /** Continues on the thread of the steps, also if the operation throws. */
     private void then(Supplier<CompletableFuture<Object>> operation, BiConsumer<Object, Throwable> next) {
-        Future<?> unused = CompletableFuture.completedFuture(operation)
+        Future<?> _ = CompletableFuture.completedFuture(operation)
                 .thenCompose(Supplier::get)
                 .whenCompleteAsync(
                         (result, failure) -> next.accept(
@@ -213,6 +213,6 @@ public final class OutboxRelay implements OutboxListener {
     }
 
     private void after(long millis, Runnable task) {
-        Future<?> unused = threads.steps.schedule(task, millis, TimeUnit.MILLISECONDS);
+        var _ = threads.steps.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 }

@@ -58,7 +58,7 @@ class CallControl {
         onReturn = () -> {};
         if (!wasInterrupted) {
             // Neither a cancellation nor the rules may interrupt whatever this thread does next.
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
     }
 

@@ -53,7 +53,7 @@ public record Caller(Contract contract, StateMachineHandle handle, AtomicLong po
         CallTracer.Span span = view.tracing().begin(CallTracer.Side.CLIENT, method, headers);
         headers.values().removeIf(Objects::isNull);
         CompletableFuture<Object> outcome = new CompletableFuture<>();
-        CompletableFuture<Reply> unused = sendWith(
+        CompletableFuture<Reply> _ = sendWith(
                         call, headers.isEmpty() || !view.tracing().sendsHeaders() ? Map.of() : headers)
                 .whenComplete((reply, failure) -> {
                     Exception error = failure != null ? translate(method, failure) : errorIn(method, reply);

@@ -205,7 +205,7 @@ final class OpenTransaction implements Transaction {
                 all.add(new OpenIndex<>(index, this).changeOf(rowKey, before, after));
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** See {@link OpenIndex#isStale}. Without the user's code, that cannot be known. */

@@ -90,7 +90,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
                 // Damage may have cost the last messages.
                 .filter(it -> firstOf(it).findAny().isPresent())
                 .forEach(channels::add));
-        return channels;
+        return List.copyOf(channels);
     }
 
     @Override

@@ -105,7 +105,7 @@ public final class ElasticPool implements Executor {
     private void scheduleCheck() {
         if (!isCheckScheduled.get() && !pool.getQueue().isEmpty() && !isCheckScheduled.getAndSet(true)) {
             try {
-                ScheduledFuture<?> unused = monitor.schedule(this::check, blockedNanos, TimeUnit.NANOSECONDS);
+                ScheduledFuture<?> _ = monitor.schedule(this::check, blockedNanos, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException terminated) {
                 // The last task has ended meanwhile.
             }

@@ -169,18 +169,18 @@ final class ForwardCodec {
     }
 
     private static void write(MemberRequest.Change change, Encoder out) {
-        if (change instanceof MemberRequest.Add add) {
-            out.writeByte(ADD).writeTexts(add.peerUrls()).writeBoolean(add.staysLearner());
-        } else if (change instanceof MemberRequest.Remove remove) {
-            out.writeByte(REMOVE).writeLong(remove.nodeId());
-        } else if (change instanceof MemberRequest.Promote promote) {
-            out.writeByte(PROMOTE).writeLong(promote.nodeId()).writeLong(promote.replaces());
-        } else if (change instanceof MemberRequest.Update update) {
-            out.writeByte(UPDATE).writeLong(update.nodeId()).writeText(update.name());
-            out.writeTexts(update.peerUrls()).writeTexts(update.clientUrls());
-        } else {
-            MemberRequest.Rebind rebind = (MemberRequest.Rebind) change;
-            out.writeByte(REBIND).writeLong(rebind.nodeId()).writeLong(rebind.diskId());
+        switch (change) {
+            case MemberRequest.Add add ->
+                out.writeByte(ADD).writeTexts(add.peerUrls()).writeBoolean(add.staysLearner());
+            case MemberRequest.Remove remove -> out.writeByte(REMOVE).writeLong(remove.nodeId());
+            case MemberRequest.Promote promote ->
+                out.writeByte(PROMOTE).writeLong(promote.nodeId()).writeLong(promote.replaces());
+            case MemberRequest.Update update -> {
+                out.writeByte(UPDATE).writeLong(update.nodeId()).writeText(update.name());
+                out.writeTexts(update.peerUrls()).writeTexts(update.clientUrls());
+            }
+            case MemberRequest.Rebind rebind ->
+                out.writeByte(REBIND).writeLong(rebind.nodeId()).writeLong(rebind.diskId());
         }
     }
 

@@ -81,17 +81,14 @@ public final class MemberChangeExecution {
     }
 
     private void execute(MemberRequest.Change change, SeededIds ids) {
-        if (change instanceof MemberRequest.Add add) {
-            add(add, ids.next());
-        } else if (change instanceof MemberRequest.Remove remove) {
-            remove(rules.member(remove.nodeId()));
-        } else if (change instanceof MemberRequest.Promote promote) {
-            promote(rules.member(promote.nodeId()), rules.member(promote.replaces()));
-        } else if (change instanceof MemberRequest.Update update) {
-            update(update);
-        } else {
-            MemberRequest.Rebind rebind = (MemberRequest.Rebind) change;
-            rebind(rules.member(rebind.nodeId()), new Member(rebind.nodeId(), rebind.diskId()));
+        switch (change) {
+            case MemberRequest.Add add -> add(add, ids.next());
+            case MemberRequest.Remove remove -> remove(rules.member(remove.nodeId()));
+            case MemberRequest.Promote promote ->
+                promote(rules.member(promote.nodeId()), rules.member(promote.replaces()));
+            case MemberRequest.Update update -> update(update);
+            case MemberRequest.Rebind rebind ->
+                rebind(rules.member(rebind.nodeId()), new Member(rebind.nodeId(), rebind.diskId()));
         }
     }
 

@@ -93,17 +93,18 @@ record MembershipRules(
 
     /** Why a change is not allowed; null if it is. The engine also checks that the voters after it can be reached. */
     Cause rejectionCause(MemberRequest.Change change) {
-        if (change instanceof MemberRequest.Add add) {
-            Cause urls = objectionToPeerUrls(add.peerUrls(), 0);
-            return urls == null && configuration().learners().size() >= LEARNERS_MAX ? Cause.TOO_MANY_LEARNERS : urls;
-        } else if (change instanceof MemberRequest.Remove remove) {
-            return objectionToRemoving(remove.nodeId());
-        } else if (change instanceof MemberRequest.Promote promote) {
-            return objectionToPromoting(member(promote.nodeId()), promote.replaces());
-        } else if (change instanceof MemberRequest.Update update) {
-            return objectionToUpdating(update);
-        }
-        return objectionToRebinding(member(((MemberRequest.Rebind) change).nodeId()));
+        return switch (change) {
+            case MemberRequest.Add add -> {
+                Cause urls = objectionToPeerUrls(add.peerUrls(), 0);
+                yield urls == null && configuration().learners().size() >= LEARNERS_MAX
+                        ? Cause.TOO_MANY_LEARNERS
+                        : urls;
+            }
+            case MemberRequest.Remove remove -> objectionToRemoving(remove.nodeId());
+            case MemberRequest.Promote promote -> objectionToPromoting(member(promote.nodeId()), promote.replaces());
+            case MemberRequest.Update update -> objectionToUpdating(update);
+            case MemberRequest.Rebind rebind -> objectionToRebinding(member(rebind.nodeId()));
+        };
     }
 
     private Cause objectionToRemoving(long nodeId) {

@@ -87,7 +87,7 @@ public record BackupLoader(
     private ReplicaImage imageOf(GroupBackup head, ApplicationStateMachine application) throws IOException {
         EntryId start = startAfter(head, application.lastApplied());
         LogEntry restart = firstCommand(head, start, application.sessions().timeNanos());
-        byte[] unused = application.apply(restart.index(), restart.timeNanos(), restart.payload());
+        var _ = application.apply(restart.index(), restart.timeNanos(), restart.payload());
         return new ReplicaImage(
                 start, application.sessions().timeNanos(), application.snapshot(), ReplicaImage.DatabaseInstaller.NONE);
     }
@@ -115,7 +115,7 @@ public record BackupLoader(
 
             @Override
             public void onCommand(LogEntry command) {
-                byte[] unused = machine.apply(command.index(), command.timeNanos(), command.payload());
+                var _ = machine.apply(command.index(), command.timeNanos(), command.payload());
             }
         });
     }

@@ -73,7 +73,7 @@ public final class FoundingState {
             return last;
         }
         EntryId next = new EntryId(Math.max(1, last.term()), last.index() + 1);
-        byte[] unused = state.apply(next.index(), state.timeNanos(), KvCodec.encode(new LeaseCommand.Enable()));
+        var _ = state.apply(next.index(), state.timeNanos(), KvCodec.encode(new LeaseCommand.Enable()));
         return next;
     }
 

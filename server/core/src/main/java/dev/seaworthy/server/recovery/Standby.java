@@ -50,7 +50,7 @@ public final class Standby {
         long index = last.index();
         Identity root = AccessRules.root(state.store().view().auth());
         for (LeaseCommand command : commands) {
-            byte[] unused = state.apply(
+            var _ = state.apply(
                     ++index,
                     state.timeNanos(),
                     KvCodec.encode(root == null ? command : new UserCommand(root, command)));

@@ -141,7 +141,7 @@ public record LogReplay(IntactCopy copy, CompositeStateMachine state, Operator o
     /** Returns false if the snapshot is lost, and replaying its history gives another state. */
     private boolean restoreSnapshot(Consumer<LogEntry> replay) throws IOException {
         if (copy.lostSnapshot().isPresent()) {
-            EntryId unused = FoundingState.initial(state);
+            var _ = FoundingState.initial(state);
             copy.history().orElseThrow().entries().forEachBatch(commands -> commands.forEach(replay));
             return SnapshotFormat.hasContent(copy.lostSnapshot().get(), state.snapshot());
         } else if (copy.snapshot().isPresent()) {
@@ -172,7 +172,7 @@ public record LogReplay(IntactCopy copy, CompositeStateMachine state, Operator o
 
     private void apply(LogEntry command) {
         count(command);
-        byte[] unused = state.apply(command.index(), command.timeNanos(), command.payload());
+        var _ = state.apply(command.index(), command.timeNanos(), command.payload());
     }
 
     private void count(LogEntry command) {

@@ -211,7 +211,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         databases.put(replica, database);
         database.open(
                 task -> {
-                    CompletableFuture<Void> unused = leftoversRemoved.thenRunAsync(task, pools.files());
+                    var _ = leftoversRemoved.thenRunAsync(task, pools.files());
                 },
                 () -> openNow(replica, database),
                 () -> host.thread().execute(ready));
@@ -257,7 +257,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         replicaTasks.put(database, tasks);
         return host.running().add(replica.groupId(), database.application(), tasks, () -> {
             replicaTasks.remove(database);
-            CompletableFuture<Void> unused = database.close();
+            var _ = database.close();
         });
     }
 
@@ -266,7 +266,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         // A replica whose log cannot be used was never prepared.
         ManagedDatabase database = Objects.requireNonNullElseGet(databases.remove(replica), () -> newDatabase(replica));
         while (!deletions.isEmpty() && deletions.peek().isDone()) {
-            CompletableFuture<Void> unused = deletions.remove();
+            var _ = deletions.remove();
         }
         deletions.add(database.delete());
     }

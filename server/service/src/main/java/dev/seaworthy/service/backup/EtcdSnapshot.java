@@ -113,7 +113,7 @@ public final class EtcdSnapshot {
             readKeys(database, BackupProgress.NONE, (at, key, pair) -> {
                 newest[0] = Math.max(newest[0], at);
                 long hash = ByteBuffer.wrap(digest.digest(key.toByteArray())).getLong();
-                Boolean unused = pair == null ? present.remove(hash) : present.put(hash, Boolean.TRUE);
+                var _ = pair == null ? present.remove(hash) : present.put(hash, Boolean.TRUE);
             });
             return new StateSummary(newest[0], compacted, present.size(), false);
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {

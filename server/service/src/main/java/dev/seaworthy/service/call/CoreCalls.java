@@ -121,7 +121,7 @@ public final class CoreCalls {
     public void awaitDrained(long nanos) throws InterruptedException {
         CountDownLatch drained = new CountDownLatch(1);
         if (channel.post(() -> core.whenDrained(drained::countDown))) {
-            boolean unused = drained.await(nanos, TimeUnit.NANOSECONDS);
+            var _ = drained.await(nanos, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -70,15 +70,14 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
         BlobStream blobs = new BlobStream((ServerCallStreamObserver<SnapshotResponse>) client, () -> false);
         Start<BackupCalls.Captured> capture =
                 (core, done) -> core.backups().capture(request.getGroup(), request.getAllowStale(), done);
-        CompletableFuture<Void> unused = calls.submit(request.getGroup(), capture)
-                .thenAccept(reply -> {
-                    if (reply instanceof GroupReply.Done<BackupCalls.Captured> captured) {
-                        DaemonThreads.daemon("seaworthy-snapshot", () -> send(captured.value(), blobs))
-                                .start();
-                    } else {
-                        calls.respond(client, ((GroupReply.Failed<?>) reply).retyped());
-                    }
-                });
+        CompletableFuture<Void> _ = calls.submit(request.getGroup(), capture).thenAccept(reply -> {
+            if (reply instanceof GroupReply.Done<BackupCalls.Captured> captured) {
+                DaemonThreads.daemon("seaworthy-snapshot", () -> send(captured.value(), blobs))
+                        .start();
+            } else {
+                calls.respond(client, ((GroupReply.Failed<?>) reply).retyped());
+            }
+        });
     }
 
     private void send(BackupCalls.Captured captured, BlobStream blobs) {

@@ -87,7 +87,7 @@ public final class HostCalls {
 
     private void onJoin(HostPort address, long diskId, List<Long> certifiedNodeIds, Consumer<JoinReply> reply) {
         HostMembership.Applicant applicant = new HostMembership.Applicant(address.toString(), diskId, certifiedNodeIds);
-        CompletableFuture<Void> unused = host.<JoinReply>submit(
+        CompletableFuture<Void> _ = host.<JoinReply>submit(
                         GroupCatalog.GROUP_ID,
                         0,
                         failure -> new JoinReply.Failed("the host is stopping or overloaded"),
@@ -151,7 +151,7 @@ public final class HostCalls {
                 ? charge(call, encode.apply(value.value()), ended)
                 : ((GroupReply.Failed<T>) reply).retyped();
         Start<R> start = (core, done) -> call.start().accept(core, reply -> done.accept(toResponse.apply(reply)));
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 submit(call.groupId(), request.getSerializedSize(), start).thenAccept(reply -> respond(client, reply));
     }
 
@@ -175,7 +175,7 @@ public final class HostCalls {
         int bytes = response.getSerializedSize();
         GroupReply<R> reply = responses.charge(call.groupId(), call.writes(), response, bytes);
         if (reply instanceof GroupReply.Done) {
-            CompletableFuture<Void> unused = ended.thenRun(() -> responses.release(call.groupId(), bytes));
+            CompletableFuture<Void> _ = ended.thenRun(() -> responses.release(call.groupId(), bytes));
         }
         return reply;
     }
@@ -211,7 +211,7 @@ public final class HostCalls {
 
     /** Runs a task on the host's thread, unless the host has stopped. */
     void execute(Runnable task) {
-        boolean unused = host.onHostThread(it -> task.run());
+        boolean _ = host.onHostThread(it -> task.run());
     }
 
     private StatusRuntimeException toException(GroupReply.Failed<?> failed) {

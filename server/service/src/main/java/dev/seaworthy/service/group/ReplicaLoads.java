@@ -40,7 +40,7 @@ final class ReplicaLoads {
             done.accept(response.build());
             return;
         }
-        CompletableFuture<Void> unused = databases
+        CompletableFuture<Void> _ = databases
                 .measure(running)
                 .thenAccept(sizes -> calls.execute(() -> done.accept(withSizes(response, sizes))));
     }

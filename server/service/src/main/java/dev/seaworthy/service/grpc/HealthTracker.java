@@ -155,7 +155,7 @@ public final class HealthTracker implements NodeListener {
 
     /** Calls a listener, which must not block, when the replica halts, or at once if it has halted. */
     public void whenHalted(Consumer<NodeHalt> listener) {
-        CompletableFuture<Void> unused = haltStage.thenAccept(listener);
+        var _ = haltStage.thenAccept(listener);
     }
 
     /** Waits until the replica halts, and returns the reason. */

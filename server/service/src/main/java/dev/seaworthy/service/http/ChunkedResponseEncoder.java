@@ -2,7 +2,6 @@ package dev.seaworthy.service.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
@@ -18,7 +17,7 @@ final class ChunkedResponseEncoder extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         boolean large = message instanceof ByteBuf bytes && bytes.readableBytes() > PIECE_BYTES;
-        ChannelFuture unused = context.write(
+        var _ = context.write(
                 large ? new ChunkedStream(new ByteBufInputStream((ByteBuf) message, true), PIECE_BYTES) : message,
                 promise);
     }

@@ -99,7 +99,7 @@ final class Exchange {
                 endRequest();
                 return;
             }
-            ChannelFuture unused = transport.write(new DefaultFullHttpResponse(
+            var _ = transport.write(new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
         }
         if (dispatch.takesStream(request)) {
@@ -226,7 +226,7 @@ final class Exchange {
     /** Sends a part of a response whose length is not known. */
     void stream(ByteBuf part, DeliveryListener receipt) {
         beginStream();
-        ChannelFuture unused = transport
+        ChannelFuture _ = transport
                 .write(new DefaultHttpContent(part))
                 .addListener(done -> receipt.onDelivered(done.isSuccess()));
     }
@@ -236,7 +236,7 @@ final class Exchange {
             streaming = true;
             HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
             describe(response, JSON);
-            ChannelFuture unused = transport.write(response);
+            var _ = transport.write(response);
         }
     }
 
@@ -248,7 +248,7 @@ final class Exchange {
         }
         beginStream();
         if (!status.isOk()) {
-            ChannelFuture unused = transport.write(new DefaultHttpContent(GatewayJson.line(status)));
+            var _ = transport.write(new DefaultHttpContent(GatewayJson.line(status)));
         }
         finish(LastHttpContent.EMPTY_LAST_CONTENT, receipt);
     }
@@ -256,7 +256,7 @@ final class Exchange {
     private void finish(HttpObject last, DeliveryListener receipt) {
         body.release();
         lastPartWritten = true;
-        ChannelFuture unused = transport.write(last).addListener(done -> {
+        ChannelFuture _ = transport.write(last).addListener(done -> {
             receipt.onDelivered(done.isSuccess());
             responseSent = done.isSuccess();
             if (!responseSent) {

@@ -2,7 +2,6 @@ package dev.seaworthy.service.http;
 
 import io.grpc.Metadata;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
@@ -34,8 +33,7 @@ record GrpcCallReset(Http2ConnectionHandler grpc, Channel channel) implements Ca
             grpc.onError(context, false, e);
         }
         // etcd's clients resume a watch after this code, but not after CANCEL or ENHANCE_YOUR_CALM.
-        ChannelFuture unused =
-                grpc.resetStream(context, streamId, Http2Error.INTERNAL_ERROR.code(), context.newPromise());
+        var _ = grpc.resetStream(context, streamId, Http2Error.INTERNAL_ERROR.code(), context.newPromise());
         // Netty would keep the queued frames until the socket has taken the reset.
         stream.close();
         channel.flush();

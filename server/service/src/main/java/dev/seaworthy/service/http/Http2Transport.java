@@ -118,7 +118,7 @@ final class Http2Transport implements Exchange.Transport {
 
     private void reset(Http2Error reason) {
         if (isOpen()) {
-            ChannelFuture unused = connection.resetStream(context, stream.id(), reason.code(), context.newPromise());
+            var _ = connection.resetStream(context, stream.id(), reason.code(), context.newPromise());
             context.channel().flush();
         }
     }

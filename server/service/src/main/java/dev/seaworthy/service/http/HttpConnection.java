@@ -224,7 +224,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
 
     @Override
     public void abort() {
-        ChannelFuture unused = context.close();
+        var _ = context.close();
     }
 
     @Override
@@ -257,9 +257,9 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
         closing = true;
         serverEnds = true;
         if (request == null) {
-            ChannelFuture unused = same.close(promise);
+            var _ = same.close(promise);
         } else {
-            ChannelFuture unused = same.channel().closeFuture().addListener(done -> promise.trySuccess());
+            ChannelFuture _ = same.channel().closeFuture().addListener(done -> promise.trySuccess());
         }
     }
 

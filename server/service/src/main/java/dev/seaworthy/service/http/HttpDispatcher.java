@@ -130,7 +130,7 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
             page(file);
             return;
         }
-        CompletionStage<Void> unused = gateway.pages()
+        CompletionStage<Void> _ = gateway.pages()
                 .answer(request.uri(), request.headers().get(HttpHeaderNames.ACCEPT, ""))
                 .thenAcceptAsync(this::page, exchange::execute);
     }

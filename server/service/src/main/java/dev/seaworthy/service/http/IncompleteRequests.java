@@ -5,7 +5,6 @@ import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -227,7 +226,7 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
                 && (request.isGrpc || !stream.isHeadersSent())
                 && !connection.encoder().flowController().hasFlowControlled(stream);
         if (answers) {
-            ChannelFuture unused = connection
+            var _ = connection
                     .encoder()
                     .writeHeaders(context, stream.id(), response(request, stream, why), 0, true, context.newPromise());
         }
@@ -237,8 +236,7 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
             connection.onError(context, false, e);
         }
         Http2Error code = answers ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
-        ChannelFuture unused =
-                connection.encoder().writeRstStream(context, stream.id(), code.code(), context.newPromise());
+        var _ = connection.encoder().writeRstStream(context, stream.id(), code.code(), context.newPromise());
         context.channel().flush();
     }
 

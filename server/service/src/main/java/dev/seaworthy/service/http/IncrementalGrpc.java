@@ -55,7 +55,7 @@ public record IncrementalGrpc(Http2ConnectionHandler grpc, Channel channel) impl
             // They are in gRPC's write queue, whose task has been scheduled behind this one.
             channel.eventLoop().execute(() -> write(streamId, part, sent));
         } else {
-            ChannelFuture unused = grpc.encoder()
+            ChannelFuture _ = grpc.encoder()
                     .writeData(context, streamId, part, 0, false, context.newPromise())
                     .addListener(done -> {
                         if (done.isSuccess()) {

@@ -85,7 +85,7 @@ public final class ServiceGateway {
             answer(exchange, Kind.TOO_MANY.because("too many calls are pending: try again later"), () -> {});
             return;
         }
-        CompletableFuture<Void> unused = call(origin.attributes(), target, request, body)
+        CompletableFuture<Void> _ = call(origin.attributes(), target, request, body)
                 .exceptionally(JsonAnswer::ofFailure)
                 .thenAccept(answer -> answer(exchange, answer, calls::release));
     }

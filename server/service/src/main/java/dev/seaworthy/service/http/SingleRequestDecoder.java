@@ -3,7 +3,6 @@ package dev.seaworthy.service.http;
 import dev.seaworthy.service.ops.HttpConventions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpRequestDecoder;
@@ -70,7 +69,7 @@ final class SingleRequestDecoder extends HttpRequestDecoder {
             super.decode(same, arrived, out);
         } else if (arrived.readableBytes() > AHEAD_BYTES_MAX) {
             arrived.skipBytes(arrived.readableBytes());
-            ChannelFuture unused = context.close();
+            var _ = context.close();
         }
     }
 }

@@ -89,7 +89,7 @@ final class WebSocketTransport implements Exchange.Transport {
         }
 
         void upgrade(ChannelHandlerContext context, FullHttpRequest request) {
-            ChannelFuture unused = context.writeAndFlush(newHandshakeResponse(request, null));
+            var _ = context.writeAndFlush(newHandshakeResponse(request, null));
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addBefore(pipeline.context(HttpRequestDecoder.class).name(), null, newWebsocketDecoder());
             pipeline.replace(HttpResponseEncoder.class, null, newWebSocketEncoder());
@@ -103,12 +103,11 @@ final class WebSocketTransport implements Exchange.Transport {
     /** Handles a frame of the client, which the caller releases. */
     void read(WebSocketFrame frame) {
         if (frame instanceof CloseWebSocketFrame) {
-            ChannelFuture unused = close().addListener(sent -> abort());
+            ChannelFuture _ = close().addListener(sent -> abort());
         } else if (frame instanceof PingWebSocketFrame) {
             // Pongs must not pile up for a client that does not read.
             if (closed == null && connection.isWritable()) {
-                ChannelFuture unused =
-                        connection.send(new PongWebSocketFrame(frame.content().retain()));
+                var _ = connection.send(new PongWebSocketFrame(frame.content().retain()));
             }
         } else if (!(frame instanceof PongWebSocketFrame)) {
             exchange.onContent(frame.content());

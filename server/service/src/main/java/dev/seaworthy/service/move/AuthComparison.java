@@ -116,7 +116,7 @@ final class AuthComparison {
             try {
                 download(side, file);
                 CompositeStateMachine state = new CompositeStateMachine(records -> {});
-                Backup unused = Backup.read(file, state);
+                var _ = Backup.read(file, state);
                 return state.store().view().auth();
             } finally {
                 Files.delete(file);
@@ -133,7 +133,7 @@ final class AuthComparison {
     private static void download(MirrorEndpoint side, Path file) throws IOException {
         while (true) {
             // This waits until the cluster can be reached, and lets a member of an etcd catch up.
-            long unused = side.revision();
+            var _ = side.revision();
             try {
                 if (!SnapshotDownload.save(side.client(), file)) {
                     throw new IOException("it does not match its checksum");

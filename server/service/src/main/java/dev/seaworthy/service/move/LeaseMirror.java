@@ -44,7 +44,7 @@ final class LeaseMirror {
                 LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
         while (known.add(id)) {
             try {
-                var unused = target.client().callMutating(LeaseGrpc.getLeaseGrantMethod(), grant);
+                var _ = target.client().callMutating(LeaseGrpc.getLeaseGrantMethod(), grant);
             } catch (KvClientException e) {
                 if (e.kind() != KvClientException.Kind.REFUSED || !target.hasLease(id)) {
                     known.remove(id);
@@ -110,7 +110,7 @@ final class LeaseMirror {
     void revoke(long id) {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         try {
-            var unused = target.call(LeaseGrpc.getLeaseRevokeMethod(), request);
+            var _ = target.call(LeaseGrpc.getLeaseRevokeMethod(), request);
         } catch (KvClientException refused) {
             // An attempt whose answer was lost may have ended it.
             if (target.hasLease(id)) {
@@ -126,7 +126,7 @@ final class LeaseMirror {
         List<Long> all = new ArrayList<>(target.leases());
         for (int from = 0; from < all.size(); from += RENEWALS_AT_ONCE) {
             List<Long> some = all.subList(from, Math.min(from + RENEWALS_AT_ONCE, all.size()));
-            var unused = target.call(
+            var _ = target.call(
                     LeaseGrpc.getSeaworthyRenewMethod(),
                     SeaworthyRenewRequest.newBuilder().addAllIDs(some).build());
         }

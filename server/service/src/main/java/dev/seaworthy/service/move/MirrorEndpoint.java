@@ -98,14 +98,14 @@ record MirrorEndpoint(KvClient client, Consumer<String> waiting) {
         if (oldestUpTo(revision) < revision) {
             CompactionRequest request =
                     CompactionRequest.newBuilder().setRevision(revision).build();
-            boolean unused = askUnlessCompacted(KVGrpc.getCompactMethod(), request);
+            var _ = askUnlessCompacted(KVGrpc.getCompactMethod(), request);
         }
     }
 
     /** Returns false if the request is refused because its revision has been compacted. */
     private <Q extends Message> boolean askUnlessCompacted(MethodDescriptor<Q, ? extends Message> method, Q request) {
         try {
-            var unused = call(method, request);
+            var _ = call(method, request);
             return true;
         } catch (KvClientException refused) {
             if (!refused.getMessage().endsWith("required revision has been compacted")) {

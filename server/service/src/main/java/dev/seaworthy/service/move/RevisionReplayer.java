@@ -71,7 +71,7 @@ final class RevisionReplayer {
         TxnRequest request =
                 RevisionTransactions.isWide(revision) ? null : RevisionTransactions.of(revision, before, target);
         if (request == null || request.getCompareCount() == 0) {
-            long unused = complete();
+            var _ = complete();
             makeAlone(revision);
         } else {
             while (sent.size() >= SENT_MAX || sentBytes >= SENT_BYTES_MAX || isAbsentTooEarly()) {

@@ -102,7 +102,7 @@ final class RevisionStream implements AutoCloseable {
 
     private void requireWatch() {
         try {
-            Void unused = watch.end().getNow(null);
+            var _ = watch.end().getNow(null);
         } catch (CompletionException e) {
             throw e.getCause() instanceof KvClientException refused ? refused : e;
         }

@@ -64,7 +64,7 @@ public final class ClientTls {
         ReloadedTls<Contexts> contexts = ReloadedTls.load(files, parts -> contexts(parts, ofClients, restrictions));
         long every = files.reload().toNanos();
         ReloadedTls.Check ofThisNode = parts -> NodeNames.require(files, parts, nodeId);
-        ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(
                 () -> contexts.reloadIfChanged(ofThisNode), every, every, TimeUnit.NANOSECONDS);
         return new ClientTls(contexts);
     }

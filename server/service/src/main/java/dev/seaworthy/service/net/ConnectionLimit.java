@@ -114,7 +114,7 @@ public final class ConnectionLimit {
         open++;
         descriptors.onOpened();
         newcomers.put(ends, made);
-        ChannelFuture unused = made.closeFuture().addListener(closed -> onClosed(ends, made));
+        ChannelFuture _ = made.closeFuture().addListener(closed -> onClosed(ends, made));
         return true;
     }
 

@@ -29,7 +29,7 @@ final class OpsConnections {
         hasRequest.put(channel, false);
         // This is the only timeout; neither a slow request nor a slow reader extends it.
         ScheduledFuture<?> end = channel.eventLoop().schedule(() -> close(channel), LIFE_SECONDS, TimeUnit.SECONDS);
-        ChannelFuture unused = channel.closeFuture().addListener(closed -> {
+        ChannelFuture _ = channel.closeFuture().addListener(closed -> {
             end.cancel(false);
             hasRequest.remove(channel);
         });
@@ -40,7 +40,7 @@ final class OpsConnections {
     }
 
     private static void close(Channel channel) {
-        ChannelFuture unused = channel.close();
+        var _ = channel.close();
     }
 
     private boolean closeOldestIdle() {

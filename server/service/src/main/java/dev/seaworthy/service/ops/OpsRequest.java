@@ -1,7 +1,6 @@
 package dev.seaworthy.service.ops;
 
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -53,7 +52,7 @@ final class OpsRequest extends SimpleChannelInboundHandler<FullHttpRequest> {
         String uri = HttpConventions.originForm(request.uri());
         CompletionStage<OpsResponse> answer =
                 pages.answer(uri, request.headers().get(HttpHeaderNames.ACCEPT, ""));
-        CompletionStage<Void> unused = answer.thenAcceptAsync(
+        CompletionStage<Void> _ = answer.thenAcceptAsync(
                 reply -> sendResponse(context, reply, head), context.channel().eventLoop());
     }
 
@@ -69,20 +68,20 @@ final class OpsRequest extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (reply.status() == METHOD_NOT_ALLOWED) {
             response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
         }
-        ChannelFuture unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+        var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
     /** A client that has closed its sending side still gets the answer to a complete request. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent && !answered) {
-            ChannelFuture unused = context.close();
+            var _ = context.close();
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("closed a connection to the metrics port: {}", cause.toString());
-        ChannelFuture unused = context.close();
+        var _ = context.close();
     }
 }

@@ -59,7 +59,7 @@ public final class RefusedConnections {
             SocketAddress from = context.channel().remoteAddress();
             SslHandler tls = context.pipeline().get(SslHandler.class);
             if (tls != null) {
-                Future<Channel> unused = tls.handshakeFuture().addListener(done -> {
+                Future<Channel> _ = tls.handshakeFuture().addListener(done -> {
                     if (!done.isSuccess()) {
                         HandshakeFailure why = HandshakeFailure.of(done.cause());
                         onRefused(from, why, why.explain(done.cause()));

@@ -70,15 +70,15 @@ public final class ToEtcd {
     private static ResponseOp operation(KvReply reply) {
         ResponseHeader header = nestedHeader(reply);
         ResponseOp.Builder operation = ResponseOp.newBuilder();
-        if (reply instanceof KvReply.RangeReply range) {
-            operation.setResponseRange(range(range).setHeader(header));
-        } else if (reply instanceof KvReply.PutReply put) {
-            operation.setResponsePut(put(put).setHeader(header));
-        } else if (reply instanceof KvReply.DeleteReply delete) {
-            operation.setResponseDeleteRange(delete(delete).setHeader(header));
-        } else {
-            operation.setResponseTxn(
-                    transaction((KvReply.TransactionReply) reply).setHeader(header));
+        switch (reply) {
+            case KvReply.RangeReply range ->
+                operation.setResponseRange(range(range).setHeader(header));
+            case KvReply.PutReply put -> operation.setResponsePut(put(put).setHeader(header));
+            case KvReply.DeleteReply delete ->
+                operation.setResponseDeleteRange(delete(delete).setHeader(header));
+            default ->
+                operation.setResponseTxn(
+                        transaction((KvReply.TransactionReply) reply).setHeader(header));
         }
         return operation.build();
     }

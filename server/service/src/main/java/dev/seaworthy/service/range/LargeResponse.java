@@ -168,7 +168,7 @@ final class LargeResponse {
     private void sendBatch(IncrementalResponse response, Executor threads, CompletableFuture<Void> done) {
         try {
             encodeBatch(response);
-            CompletableFuture<Void> unused = response.flush().whenComplete((sent, failure) -> {
+            CompletableFuture<Void> _ = response.flush().whenComplete((sent, failure) -> {
                 if (failure != null) {
                     done.completeExceptionally(
                             Status.CANCELLED.withCause(failure).asRuntimeException());

@@ -69,7 +69,7 @@ public record RangeReader(UnaryCalls calls, Supplier<StoreView> latest) {
 
     /** @param end ends the call with a message, which the call then ignores */
     private void sendInParts(LargeResponse large, GrpcCall call, StreamObserver<?> client, Runnable end) {
-        CompletableFuture<Void> unused = large.send(call::openIncrementalResponse, calls.builders())
+        CompletableFuture<Void> _ = large.send(call::openIncrementalResponse, calls.builders())
                 .whenComplete((sent, failure) -> {
                     if (failure == null) {
                         end.run();

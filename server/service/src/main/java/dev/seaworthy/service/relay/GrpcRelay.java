@@ -27,7 +27,7 @@ public record GrpcRelay(RelayChannels channels, Executor threads, Executor core)
             Credentials.Token token,
             long timeoutNanos,
             Consumer<Outcome<R>> listener) {
-        CompletableFuture<Outcome<R>> unused = CompletableFuture.supplyAsync(() -> RelayedCall.of(request), threads)
+        CompletableFuture<Outcome<R>> _ = CompletableFuture.supplyAsync(() -> RelayedCall.of(request), threads)
                 .thenCompose(call -> send(leaderId, call, token, timeoutNanos))
                 .exceptionally(failure -> EtcdErrors.outcome(CallResults.toClientStatus(failure)))
                 .whenComplete((outcome, none) -> core.execute(() -> listener.accept(outcome)));

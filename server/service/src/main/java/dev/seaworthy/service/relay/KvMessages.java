@@ -32,26 +32,27 @@ public final class KvMessages {
     /** Converts an operation to the request that means the same. */
     public static RequestOp request(KvOperation operation) {
         RequestOp.Builder op = RequestOp.newBuilder();
-        if (operation instanceof Put put) {
-            op.setRequestPut(PutRequest.newBuilder()
-                    .setKey(ToEtcd.bytes(put.key()))
-                    .setValue(put.value() == null ? ByteString.EMPTY : ToEtcd.bytes(put.value()))
-                    .setIgnoreValue(put.value() == null)
-                    .setPrevKv(put.previous())
-                    .setLease(put.lease())
-                    .setIgnoreLease(put.keepsLease()));
-        } else if (operation instanceof DeleteRange delete) {
-            op.setRequestDeleteRange(DeleteRangeRequest.newBuilder()
-                    .setKey(ToEtcd.bytes(delete.keys().first()))
-                    .setRangeEnd(ToEtcd.bytes(delete.keys().end()))
-                    .setPrevKv(delete.previous()));
-        } else if (operation instanceof Transaction transaction) {
-            TxnRequest.Builder nested = op.getRequestTxnBuilder();
-            transaction.conditions().forEach(it -> nested.addCompare(compare(it)));
-            transaction.then().forEach(it -> nested.addSuccess(request(it)));
-            transaction.otherwise().forEach(it -> nested.addFailure(request(it)));
-        } else {
-            op.setRequestRange(range((Range) operation));
+        switch (operation) {
+            case Put put ->
+                op.setRequestPut(PutRequest.newBuilder()
+                        .setKey(ToEtcd.bytes(put.key()))
+                        .setValue(put.value() == null ? ByteString.EMPTY : ToEtcd.bytes(put.value()))
+                        .setIgnoreValue(put.value() == null)
+                        .setPrevKv(put.previous())
+                        .setLease(put.lease())
+                        .setIgnoreLease(put.keepsLease()));
+            case DeleteRange delete ->
+                op.setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(ToEtcd.bytes(delete.keys().first()))
+                        .setRangeEnd(ToEtcd.bytes(delete.keys().end()))
+                        .setPrevKv(delete.previous()));
+            case Transaction transaction -> {
+                TxnRequest.Builder nested = op.getRequestTxnBuilder();
+                transaction.conditions().forEach(it -> nested.addCompare(compare(it)));
+                transaction.then().forEach(it -> nested.addSuccess(request(it)));
+                transaction.otherwise().forEach(it -> nested.addFailure(request(it)));
+            }
+            case Range range -> op.setRequestRange(range(range));
         }
         return op.build();
     }

@@ -120,7 +120,7 @@ public final class RelayChannels implements AutoCloseable {
         // A request continues when its client disconnects: code that must undo it, such as a lock queue entry, needs
         // the outcome.
         Context.ROOT.run(() -> {
-            CompletableFuture<R> unused = UnaryCall.send(marked, method, options, request)
+            CompletableFuture<R> _ = UnaryCall.send(marked, method, options, request)
                     .whenComplete((value, failure) -> {
                         if (failure == null
                                 || Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {

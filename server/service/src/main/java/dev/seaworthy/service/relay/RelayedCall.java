@@ -70,22 +70,19 @@ record RelayedCall<Q extends Message, M extends Message, R>(
     }
 
     private static RelayedCall<?, ?, ?> convert(Request<?> request) {
-        if (request instanceof KvRequest.Write write) {
-            return keys(write.operation());
-        } else if (request instanceof KvRequest.CompactAt compact) {
-            return plain(
-                    KVGrpc.getCompactMethod(),
-                    CompactionRequest.newBuilder()
-                            .setRevision(compact.revision())
-                            .build());
-        } else if (request instanceof LeaseRequest<?> lease) {
-            return lease(lease);
-        } else if (request instanceof AuthRequest<?> auth) {
-            return auth(auth);
-        } else if (request instanceof MemberRequest.Change change) {
-            return member(change);
-        }
-        return session((ApplicationRequest.Submit) request);
+        return switch (request) {
+            case KvRequest.Write write -> keys(write.operation());
+            case KvRequest.CompactAt compact ->
+                plain(
+                        KVGrpc.getCompactMethod(),
+                        CompactionRequest.newBuilder()
+                                .setRevision(compact.revision())
+                                .build());
+            case LeaseRequest<?> lease -> lease(lease);
+            case AuthRequest<?> auth -> auth(auth);
+            case MemberRequest.Change change -> member(change);
+            default -> session((ApplicationRequest.Submit) request);
+        };
     }
 
     private static <Q extends Message, M extends Message> RelayedCall<Q, M, Void> plain(
@@ -156,28 +153,29 @@ record RelayedCall<Q extends Message, M extends Message, R>(
     }
 
     private static RelayedCall<?, ?, Void> auth(AuthCommand command) {
-        if (command instanceof AuthCommand.DeleteUser it) {
-            return plain(
-                    AuthGrpc.getUserDeleteMethod(),
-                    AuthUserDeleteRequest.newBuilder().setName(it.name()).build());
-        } else if (command instanceof AuthCommand.GrantRole it) {
-            return plain(
-                    AuthGrpc.getUserGrantRoleMethod(),
-                    AuthUserGrantRoleRequest.newBuilder()
-                            .setUser(it.user())
-                            .setRole(it.role())
-                            .build());
-        } else if (command instanceof AuthCommand.RevokeRole it) {
-            return plain(
-                    AuthGrpc.getUserRevokeRoleMethod(),
-                    AuthUserRevokeRoleRequest.newBuilder()
-                            .setName(it.user())
-                            .setRole(it.role())
-                            .build());
-        } else if (command instanceof AuthCommand.Disable) {
-            return plain(AuthGrpc.getAuthDisableMethod(), AuthDisableRequest.getDefaultInstance());
-        }
-        return role(command);
+        return switch (command) {
+            case AuthCommand.DeleteUser it ->
+                plain(
+                        AuthGrpc.getUserDeleteMethod(),
+                        AuthUserDeleteRequest.newBuilder().setName(it.name()).build());
+            case AuthCommand.GrantRole it ->
+                plain(
+                        AuthGrpc.getUserGrantRoleMethod(),
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser(it.user())
+                                .setRole(it.role())
+                                .build());
+            case AuthCommand.RevokeRole it ->
+                plain(
+                        AuthGrpc.getUserRevokeRoleMethod(),
+                        AuthUserRevokeRoleRequest.newBuilder()
+                                .setName(it.user())
+                                .setRole(it.role())
+                                .build());
+            case AuthCommand.Disable _ ->
+                plain(AuthGrpc.getAuthDisableMethod(), AuthDisableRequest.getDefaultInstance());
+            default -> role(command);
+        };
     }
 
     private static RelayedCall<?, ?, Void> role(AuthCommand command) {
@@ -208,31 +206,35 @@ record RelayedCall<Q extends Message, M extends Message, R>(
     }
 
     private static RelayedCall<?, ?, MemberList> member(MemberRequest.Change change) {
-        if (change instanceof MemberRequest.Add add) {
-            return new RelayedCall<>(
-                    ClusterGrpc.getMemberAddMethod(),
-                    MemberAddRequest.newBuilder()
-                            .addAllPeerURLs(add.peerUrls())
-                            .setIsLearner(add.staysLearner())
-                            .build(),
-                    response -> members(
-                            response.getMembersList(), response.getMember().getID()));
-        } else if (change instanceof MemberRequest.Remove remove) {
-            return new RelayedCall<>(
-                    ClusterGrpc.getMemberRemoveMethod(),
-                    MemberRemoveRequest.newBuilder().setID(remove.nodeId()).build(),
-                    response -> members(response.getMembersList(), 0));
-        } else if (change instanceof MemberRequest.Promote promote) {
-            return new RelayedCall<>(
-                    ClusterGrpc.getMemberPromoteMethod(),
-                    MemberPromoteRequest.newBuilder()
-                            .setID(promote.nodeId())
-                            .setReplaces(promote.replaces())
-                            .build(),
-                    response -> members(response.getMembersList(), 0));
-        }
-        return new RelayedCall<>(
-                ClusterGrpc.getMemberUpdateMethod(), update(change), response -> members(response.getMembersList(), 0));
+        return switch (change) {
+            case MemberRequest.Add add ->
+                new RelayedCall<>(
+                        ClusterGrpc.getMemberAddMethod(),
+                        MemberAddRequest.newBuilder()
+                                .addAllPeerURLs(add.peerUrls())
+                                .setIsLearner(add.staysLearner())
+                                .build(),
+                        response -> members(
+                                response.getMembersList(), response.getMember().getID()));
+            case MemberRequest.Remove remove ->
+                new RelayedCall<>(
+                        ClusterGrpc.getMemberRemoveMethod(),
+                        MemberRemoveRequest.newBuilder().setID(remove.nodeId()).build(),
+                        response -> members(response.getMembersList(), 0));
+            case MemberRequest.Promote promote ->
+                new RelayedCall<>(
+                        ClusterGrpc.getMemberPromoteMethod(),
+                        MemberPromoteRequest.newBuilder()
+                                .setID(promote.nodeId())
+                                .setReplaces(promote.replaces())
+                                .build(),
+                        response -> members(response.getMembersList(), 0));
+            default ->
+                new RelayedCall<>(
+                        ClusterGrpc.getMemberUpdateMethod(),
+                        update(change),
+                        response -> members(response.getMembersList(), 0));
+        };
     }
 
     private static MemberUpdateRequest update(MemberRequest.Change change) {

@@ -1,7 +1,6 @@
 package dev.seaworthy.service.repair;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.Operator;
@@ -67,12 +66,12 @@ public record MemberRecovery(
                 return Optional.empty();
             }
             finish(replacement, config);
-            EntryId unused = MemberData.replay(data, state);
+            var _ = MemberData.replay(data, state);
         } else {
             try (StoppedMember old = new StoppedMember(data, others, operator)) {
                 StoreIdentity before = old.requireReplaceable();
                 if (config.isPresent()) {
-                    byte[] unused = config.get().contentFor(before);
+                    var _ = config.get().contentFor(before);
                 }
                 if (operator.hasConfirmed()) {
                     old.requireUsable();

@@ -113,7 +113,7 @@ class BoltTest {
     private static Map<String, String> read(Path file) throws IOException {
         TreeMap<String, String> read = new TreeMap<>();
         try (BoltReader reader = new BoltReader(file, Files.size(file))) {
-            boolean unused = reader.read(
+            boolean _ = reader.read(
                     "full",
                     (key, value) -> read.put(
                             new String(key, StandardCharsets.ISO_8859_1),

@@ -13,7 +13,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
@@ -114,7 +113,7 @@ class HttpConnectionTest {
         say(GET);
         channel.writeOutbound("gRPC's command");
         assertTrue(channel.isOpen());
-        ChannelFuture unused = channel.close();
+        var _ = channel.close();
         assertFalse(channel.isOpen());
     }
 
@@ -124,7 +123,7 @@ class HttpConnectionTest {
         say("GET /version HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
         channel.writeOutbound("gRPC's command");
         assertTrue(channel.isOpen());
-        ChannelFuture unused = channel.close();
+        var _ = channel.close();
         channel.writeOutbound("gRPC's command");
         assertFalse(channel.isOpen());
     }

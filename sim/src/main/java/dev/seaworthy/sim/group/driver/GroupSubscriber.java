@@ -68,17 +68,16 @@ final class GroupSubscriber {
     }
 
     private void onOutcome(RequestOutcome outcome, long least) {
-        if (outcome instanceof RequestOutcome.Returned returned) {
-            EventLog.Page page = (EventLog.Page) ((StoreReply.EventPage) returned.value()).events();
-            events.onPage(id, topic, position, least, page);
-            position = page.next();
-            world.after(draws.percent(30) ? draws.between(0, world.timeoutNanos()) : 0, this::requestPage);
-        } else if (outcome instanceof RequestOutcome.EventsMissed && mayBeDiscarded()) {
-            subscribe(0);
-        } else if (outcome instanceof RequestOutcome.Refused && group.isDeleted()) {
-            done.run();
-        } else {
-            events.report("WRONGLY_ENDED", id, "is ended at event " + position + ": " + outcome);
+        switch (outcome) {
+            case RequestOutcome.Returned returned -> {
+                EventLog.Page page = (EventLog.Page) ((StoreReply.EventPage) returned.value()).events();
+                events.onPage(id, topic, position, least, page);
+                position = page.next();
+                world.after(draws.percent(30) ? draws.between(0, world.timeoutNanos()) : 0, this::requestPage);
+            }
+            case RequestOutcome.EventsMissed _ when mayBeDiscarded() -> subscribe(0);
+            case RequestOutcome.Refused _ when group.isDeleted() -> done.run();
+            default -> events.report("WRONGLY_ENDED", id, "is ended at event " + position + ": " + outcome);
         }
     }
 

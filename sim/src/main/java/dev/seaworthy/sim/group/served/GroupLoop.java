@@ -108,39 +108,44 @@ final class GroupLoop {
 
     private void send(Send send) {
         int node = nodes.get(send.member());
-        if (send.call() instanceof MemberCall.Execute execute) {
-            Submit submit = SessionWire.request(execute);
-            String name = "command " + execute.sequence() + " of session "
-                    + execute.session().number();
-            attempt(
-                    send,
-                    submission(name, submit, listeners.get(send.request()).monitors()),
-                    it -> MemberReply.ofCommand("n" + node, it.status().name(), it.result()));
-        } else if (send.call() instanceof MemberCall.Query query) {
-            IntFunction<AttemptMonitor> monitors = listeners.get(send.request()).monitors();
-            Query request = new Query(query.query(), query.stale());
-            attempt(
-                    send,
-                    new HostCall<byte[]>(
-                            groupId,
-                            false,
-                            "a query",
-                            (port, done) -> port.query(groupId, request, monitors.apply(node), done)),
-                    MemberReply.Answered::new);
-        } else if (send.call() instanceof StoreCall.AwaitEvents events) {
-            AwaitEvents request = new AwaitEvents(events.topic(), events.from(), events.waitNanos());
-            attempt(
-                    send,
-                    new HostCall<EventLog.Page>(
-                            groupId, false, "events", (port, done) -> port.awaitEvents(groupId, request, done)),
-                    page -> new StoreReply.EventPage(ClientNetwork.CLUSTER_ID, page.next(), page));
-        } else if (send.call() instanceof StoreCall.Unary unary) {
-            attempt(send, (HostCall<?>) unary.request(), value -> new StoreReply.Response(0, value));
-        } else {
-            attempt(
-                    send,
-                    submission("a session", Submit.open(), this::monitorSession),
-                    it -> SessionWire.reply(send.call(), ClientNetwork.CLUSTER_ID, it));
+        switch (send.call()) {
+            case MemberCall.Execute execute -> {
+                Submit submit = SessionWire.request(execute);
+                String name = "command " + execute.sequence() + " of session "
+                        + execute.session().number();
+                attempt(
+                        send,
+                        submission(name, submit, listeners.get(send.request()).monitors()),
+                        it -> MemberReply.ofCommand("n" + node, it.status().name(), it.result()));
+            }
+            case MemberCall.Query query -> {
+                IntFunction<AttemptMonitor> monitors =
+                        listeners.get(send.request()).monitors();
+                Query request = new Query(query.query(), query.stale());
+                attempt(
+                        send,
+                        new HostCall<byte[]>(
+                                groupId,
+                                false,
+                                "a query",
+                                (port, done) -> port.query(groupId, request, monitors.apply(node), done)),
+                        MemberReply.Answered::new);
+            }
+            case StoreCall.AwaitEvents events -> {
+                AwaitEvents request = new AwaitEvents(events.topic(), events.from(), events.waitNanos());
+                attempt(
+                        send,
+                        new HostCall<EventLog.Page>(
+                                groupId, false, "events", (port, done) -> port.awaitEvents(groupId, request, done)),
+                        page -> new StoreReply.EventPage(ClientNetwork.CLUSTER_ID, page.next(), page));
+            }
+            case StoreCall.Unary unary ->
+                attempt(send, (HostCall<?>) unary.request(), value -> new StoreReply.Response(0, value));
+            default ->
+                attempt(
+                        send,
+                        submission("a session", Submit.open(), this::monitorSession),
+                        it -> SessionWire.reply(send.call(), ClientNetwork.CLUSTER_ID, it));
         }
     }
 

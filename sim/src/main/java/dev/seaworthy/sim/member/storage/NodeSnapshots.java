@@ -195,23 +195,19 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
 
     @Override
     public void onResult(StorageResult result) {
-        if (result instanceof StorageResult.SnapshotSaved own) {
-            onSaved(own);
-        } else if (result instanceof StorageResult.SnapshotReceived received) {
-            onReceived(received);
-        } else if (result instanceof StorageResult.ChunkRead || result instanceof StorageResult.Scrubbed) {
-            work.read(readIdentity, () -> deliver(result));
-        } else if (result instanceof StorageResult.Failed unread) {
-            work.read(readIdentity, () -> errors.onFailure(FaultKind.READ_ERROR, unread.cause()));
-        } else if (result instanceof StorageResult.StateMachineFailed thrown) {
-            errors.onFailure(FaultKind.SNAPSHOT_ERROR, thrown.cause());
-        } else if (result instanceof StorageResult.SnapshotCancelled) {
-            work.after(0, () -> {
-                node.onSnapshotCancelled();
-                deliver(result);
-            });
-        } else {
-            deliver(result);
+        switch (result) {
+            case StorageResult.SnapshotSaved own -> onSaved(own);
+            case StorageResult.SnapshotReceived received -> onReceived(received);
+            case StorageResult.ChunkRead _, StorageResult.Scrubbed _ -> work.read(readIdentity, () -> deliver(result));
+            case StorageResult.Failed unread ->
+                work.read(readIdentity, () -> errors.onFailure(FaultKind.READ_ERROR, unread.cause()));
+            case StorageResult.StateMachineFailed thrown -> errors.onFailure(FaultKind.SNAPSHOT_ERROR, thrown.cause());
+            case StorageResult.SnapshotCancelled _ ->
+                work.after(0, () -> {
+                    node.onSnapshotCancelled();
+                    deliver(result);
+                });
+            default -> deliver(result);
         }
     }
 

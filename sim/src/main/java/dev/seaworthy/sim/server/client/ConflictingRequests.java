@@ -31,14 +31,13 @@ final class ConflictingRequests {
     }
 
     private static TriggerEvent eventOf(Request<?> request) {
-        if (request instanceof AuthRequest.Authenticate) {
-            return TriggerEvent.LOGIN_BEGUN;
-        } else if (request instanceof LockRequest.Acquire) {
-            return TriggerEvent.LOCK_REQUESTED;
-        } else if (request instanceof MaintenanceRequest.Capture) {
-            return TriggerEvent.BACKUP_BEGUN;
-        }
-        return request instanceof MemberRequest.Change ? TriggerEvent.MEMBER_CHANGE_BEGUN : null;
+        return switch (request) {
+            case AuthRequest.Authenticate _ -> TriggerEvent.LOGIN_BEGUN;
+            case LockRequest.Acquire _ -> TriggerEvent.LOCK_REQUESTED;
+            case MaintenanceRequest.Capture _ -> TriggerEvent.BACKUP_BEGUN;
+            case MemberRequest.Change _ -> TriggerEvent.MEMBER_CHANGE_BEGUN;
+            default -> null;
+        };
     }
 
     /** Without a trigger, the node is 0. */
@@ -53,26 +52,27 @@ final class ConflictingRequests {
     }
 
     private static List<Request<?>> conflictsWith(Request<?> target, Operation operation) {
-        if (target instanceof AuthRequest.Authenticate login) {
-            return List.of(
-                    newPassword(login.user(), operation),
-                    new AuthRequest.Change(new AuthCommand.DeleteUser(login.user())),
-                    new AuthRequest.Change(new AuthCommand.Disable()));
-        } else if (target instanceof LockRequest.Acquire acquire) {
-            return List.of(
-                    new LeaseRequest.Revoke(Math.max(1, acquire.lease())),
-                    new KvRequest.Write(new DeleteRange(KeyRange.prefix(acquire.name()), false)),
-                    newPassword(User.ROOT, operation));
-        } else if (target instanceof MemberRequest.Change) {
-            return List.of(target, newPassword(User.ROOT, operation));
-        }
-        // These need the state that a backup holds, or that a snapshot replaces.
-        return List.of(
-                new MaintenanceRequest.Capture(),
-                new MaintenanceRequest.TakeSnapshot(),
-                new KvRequest.CompactAt(operation.store().revision()),
-                new LeaseRequest.KeepAlive(LeaseWorkload.anyLease(operation)),
-                KvRequest.Read.of(Range.of(KeyRange.all()), true));
+        return switch (target) {
+            case AuthRequest.Authenticate login ->
+                List.of(
+                        newPassword(login.user(), operation),
+                        new AuthRequest.Change(new AuthCommand.DeleteUser(login.user())),
+                        new AuthRequest.Change(new AuthCommand.Disable()));
+            case LockRequest.Acquire acquire ->
+                List.of(
+                        new LeaseRequest.Revoke(Math.max(1, acquire.lease())),
+                        new KvRequest.Write(new DeleteRange(KeyRange.prefix(acquire.name()), false)),
+                        newPassword(User.ROOT, operation));
+            case MemberRequest.Change _ -> List.of(target, newPassword(User.ROOT, operation));
+            // These need the state that a backup holds, or that a snapshot replaces.
+            case null, default ->
+                List.of(
+                        new MaintenanceRequest.Capture(),
+                        new MaintenanceRequest.TakeSnapshot(),
+                        new KvRequest.CompactAt(operation.store().revision()),
+                        new LeaseRequest.KeepAlive(LeaseWorkload.anyLease(operation)),
+                        KvRequest.Read.of(Range.of(KeyRange.all()), true));
+        };
     }
 
     private static Request<?> newPassword(String user, Operation operation) {

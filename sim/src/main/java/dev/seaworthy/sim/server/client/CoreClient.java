@@ -77,14 +77,12 @@ final class CoreClient implements ClientLibrary {
     }
 
     private static RetryPolicy policy(Request<?> request) {
-        if (request instanceof KvRequest.Read<?> read && read.serializable()) {
-            return RetryPolicy.STALE_READ;
-        } else if (request instanceof LockRequest.Acquire) {
-            return RetryPolicy.WAIT;
-        } else if (request instanceof LeaseRequest.Renew || request instanceof LockRequest.Resign) {
-            return RetryPolicy.IDEMPOTENT_WRITE;
-        }
-        return ClientLibrary.isRead(request) ? RetryPolicy.READ : RetryPolicy.WRITE;
+        return switch (request) {
+            case KvRequest.Read<?> read when read.serializable() -> RetryPolicy.STALE_READ;
+            case LockRequest.Acquire _ -> RetryPolicy.WAIT;
+            case LeaseRequest.Renew _, LockRequest.Resign _ -> RetryPolicy.IDEMPOTENT_WRITE;
+            default -> ClientLibrary.isRead(request) ? RetryPolicy.READ : RetryPolicy.WRITE;
+        };
     }
 
     private static <R> Outcome<R> failure(RequestOutcome outcome) {

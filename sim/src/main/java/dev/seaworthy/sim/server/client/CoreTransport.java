@@ -98,33 +98,37 @@ final class CoreTransport {
     void send(Send send, Operation cause) {
         Operation operation = operations.computeIfAbsent(send.request(), absent -> cause);
         MemberCall call = send.call();
-        if (call instanceof StoreCall.Watch watch) {
-            new WatchExchange(send, operation).open((Watch) watch.keys(), watch.startRevision());
-        } else if (call instanceof StoreCall.Unary unary) {
-            unary(send, (Request<?>) unary.request(), done -> new StoreReply.Response(storeClusterId(), done));
-        } else if (call instanceof StoreCall.Acquire it) {
-            LockRequest.Acquire acquire = new LockRequest.Acquire((byte[]) it.name(), it.leaseId(), new byte[0]);
-            unary(send, acquire, done -> new StoreReply.Response(storeClusterId(), done));
-        } else if (call instanceof StoreCall.Grant it) {
-            LeaseRequest.Grant grant = new LeaseRequest.Grant(0, it.ttlSeconds());
-            unary(send, grant, done -> lease(done.value().id(), done.value().ttlSeconds()));
-        } else if (call instanceof StoreCall.Renew it) {
-            LeaseRequest.Renew renew = new LeaseRequest.Renew(List.of(it.leaseId()));
-            unary(send, renew, done -> lease(it.leaseId(), done.value().get(0)));
-        } else if (call instanceof StoreCall.Revoke it) {
-            unary(send, new LeaseRequest.Revoke(it.leaseId()), done -> lease(it.leaseId(), 0));
-        } else if (call instanceof StoreCall.AwaitEvents it) {
-            unary(
-                    send,
-                    new ApplicationRequest.AwaitEvents(it.topic(), it.from(), it.waitNanos()),
-                    done -> new StoreReply.EventPage(
-                            storeClusterId(), done.value().next(), done.value()));
-        } else if (call instanceof MemberCall.Query it) {
-            long minIndex = it.stale() && operation.number % 2 == 0 ? world.committedIndex() : 0;
-            ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale(), minIndex);
-            unary(send, query, done -> new MemberReply.Answered(done.value()));
-        } else {
-            unary(send, SessionWire.request(call), done -> sessionReply(call, done.value()));
+        switch (call) {
+            case StoreCall.Watch watch ->
+                new WatchExchange(send, operation).open((Watch) watch.keys(), watch.startRevision());
+            case StoreCall.Unary unary ->
+                unary(send, (Request<?>) unary.request(), done -> new StoreReply.Response(storeClusterId(), done));
+            case StoreCall.Acquire it -> {
+                LockRequest.Acquire acquire = new LockRequest.Acquire((byte[]) it.name(), it.leaseId(), new byte[0]);
+                unary(send, acquire, done -> new StoreReply.Response(storeClusterId(), done));
+            }
+            case StoreCall.Grant it -> {
+                LeaseRequest.Grant grant = new LeaseRequest.Grant(0, it.ttlSeconds());
+                unary(send, grant, done -> lease(done.value().id(), done.value().ttlSeconds()));
+            }
+            case StoreCall.Renew it -> {
+                LeaseRequest.Renew renew = new LeaseRequest.Renew(List.of(it.leaseId()));
+                unary(send, renew, done -> lease(it.leaseId(), done.value().get(0)));
+            }
+            case StoreCall.Revoke it ->
+                unary(send, new LeaseRequest.Revoke(it.leaseId()), done -> lease(it.leaseId(), 0));
+            case StoreCall.AwaitEvents it ->
+                unary(
+                        send,
+                        new ApplicationRequest.AwaitEvents(it.topic(), it.from(), it.waitNanos()),
+                        done -> new StoreReply.EventPage(
+                                storeClusterId(), done.value().next(), done.value()));
+            case MemberCall.Query it -> {
+                long minIndex = it.stale() && operation.number % 2 == 0 ? world.committedIndex() : 0;
+                ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale(), minIndex);
+                unary(send, query, done -> new MemberReply.Answered(done.value()));
+            }
+            default -> unary(send, SessionWire.request(call), done -> sessionReply(call, done.value()));
         }
     }
 

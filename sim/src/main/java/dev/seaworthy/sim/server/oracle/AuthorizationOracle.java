@@ -172,18 +172,18 @@ record AuthorizationOracle(ViolationSink sink, CommittedLog log, LoginRegistry l
     }
 
     private static boolean permitsUser(StoreView store, User user, Request<?> request) {
-        if (request instanceof LeaseRequest.KeepAlive keepAlive) {
-            return coversLease(store, user, keepAlive.id(), Permission.Access.WRITE);
-        } else if (request instanceof LeaseRequest.Renew renew) {
-            return renew.ids().stream().allMatch(id -> coversLease(store, user, id, Permission.Access.WRITE));
-        } else if (request instanceof LeaseRequest.TimeToLive ttl && ttl.withKeys()) {
-            return coversLease(store, user, ttl.id(), Permission.Access.READ);
-        } else if (request instanceof LeaseRequest.ListLeases) {
-            return store.leases().stream().allMatch(it -> coversLease(store, user, it.id(), Permission.Access.READ));
-        } else if (request instanceof AuthRequest.GetUser get) {
-            return get.user().equals(user.name());
-        }
-        return !(request instanceof AuthRequest.GetRole get) || user.roles().contains(get.role());
+        return switch (request) {
+            case LeaseRequest.KeepAlive keepAlive -> coversLease(store, user, keepAlive.id(), Permission.Access.WRITE);
+            case LeaseRequest.Renew renew ->
+                renew.ids().stream().allMatch(id -> coversLease(store, user, id, Permission.Access.WRITE));
+            case LeaseRequest.TimeToLive ttl
+            when ttl.withKeys() -> coversLease(store, user, ttl.id(), Permission.Access.READ);
+            case LeaseRequest.ListLeases _ ->
+                store.leases().stream().allMatch(it -> coversLease(store, user, it.id(), Permission.Access.READ));
+            case AuthRequest.GetUser get -> get.user().equals(user.name());
+            default ->
+                !(request instanceof AuthRequest.GetRole get) || user.roles().contains(get.role());
+        };
     }
 
     private static boolean coversLease(StoreView store, User user, long lease, Permission.Access access) {
@@ -197,20 +197,23 @@ record AuthorizationOracle(ViolationSink sink, CommittedLog log, LoginRegistry l
 
     private static Privilege privilege(CallRecord<?> call) {
         Request<?> request = call.request();
-        if (request instanceof AuthRequest.GetAuthStatus || request instanceof MemberRequest.Join) {
-            return Privilege.NONE;
-        } else if (request instanceof AuthRequest) {
-            boolean own = request instanceof AuthRequest.GetUser || request instanceof AuthRequest.GetRole;
-            return own ? Privilege.USER : Privilege.ROOT;
-        } else if (request instanceof MaintenanceRequest) {
-            boolean reads = request instanceof MaintenanceRequest.GetStatus
-                    || request instanceof MaintenanceRequest.Alarm alarm && !alarm.modifies();
-            return reads ? Privilege.USER : Privilege.ROOT;
-        }
-        return request instanceof KvRequest.CompactAt
-                        || request instanceof MemberRequest.Change
-                        || request instanceof ApplicationRequest
-                ? Privilege.ROOT
-                : Privilege.USER;
+        return switch (request) {
+            case AuthRequest.GetAuthStatus _, MemberRequest.Join _ -> Privilege.NONE;
+            case AuthRequest<?> _ -> {
+                boolean own = request instanceof AuthRequest.GetUser || request instanceof AuthRequest.GetRole;
+                yield own ? Privilege.USER : Privilege.ROOT;
+            }
+            case MaintenanceRequest<?> _ -> {
+                boolean reads = request instanceof MaintenanceRequest.GetStatus
+                        || request instanceof MaintenanceRequest.Alarm alarm && !alarm.modifies();
+                yield reads ? Privilege.USER : Privilege.ROOT;
+            }
+            default ->
+                request instanceof KvRequest.CompactAt
+                                || request instanceof MemberRequest.Change
+                                || request instanceof ApplicationRequest
+                        ? Privilege.ROOT
+                        : Privilege.USER;
+        };
     }
 }

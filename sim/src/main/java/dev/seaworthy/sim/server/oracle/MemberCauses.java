@@ -63,17 +63,17 @@ record MemberCauses(
     /** Whether the request had to fail, instead of giving this list. */
     boolean forbid(MemberList result) {
         Request<?> request = call.request();
-        if (request instanceof MemberRequest.Add add) {
-            return wasAlwaysTaken(add.peerUrls())
-                    || configurations.stream().allMatch(it -> holdsIn(it, Cause.TOO_MANY_LEARNERS));
-        } else if (request instanceof MemberRequest.Update update) {
-            return wasAlwaysTaken(update.peerUrls());
-        } else if (request instanceof MemberRequest.Join join) {
-            return !join.certifiedNodeIds().isEmpty()
-                    && !join.certifiedNodeIds()
-                            .contains(result.members().get(0).member().nodeId());
-        }
-        return configurations.stream().allMatch(it -> holdsIn(it, Cause.MEMBER_NOT_FOUND));
+        return switch (request) {
+            case MemberRequest.Add add ->
+                wasAlwaysTaken(add.peerUrls())
+                        || configurations.stream().allMatch(it -> holdsIn(it, Cause.TOO_MANY_LEARNERS));
+            case MemberRequest.Update update -> wasAlwaysTaken(update.peerUrls());
+            case MemberRequest.Join join ->
+                !join.certifiedNodeIds().isEmpty()
+                        && !join.certifiedNodeIds()
+                                .contains(result.members().get(0).member().nodeId());
+            default -> configurations.stream().allMatch(it -> holdsIn(it, Cause.MEMBER_NOT_FOUND));
+        };
     }
 
     /** Whether the record of another member has had one of these URLs throughout the call. */
@@ -127,16 +127,14 @@ record MemberCauses(
     /** The node that the request names; 0 for none. */
     private long nodeId() {
         Request<?> request = call.request();
-        if (request instanceof MemberRequest.Remove remove) {
-            return remove.nodeId();
-        } else if (request instanceof MemberRequest.Promote promote) {
-            return promote.nodeId();
-        } else if (request instanceof MemberRequest.Update update) {
-            return update.nodeId();
-        } else if (request instanceof MemberRequest.Rebind rebind) {
-            return rebind.nodeId();
-        }
-        return request instanceof MaintenanceRequest.MoveLeader move ? move.nodeId() : 0;
+        return switch (request) {
+            case MemberRequest.Remove remove -> remove.nodeId();
+            case MemberRequest.Promote promote -> promote.nodeId();
+            case MemberRequest.Update update -> update.nodeId();
+            case MemberRequest.Rebind rebind -> rebind.nodeId();
+            case MaintenanceRequest.MoveLeader move -> move.nodeId();
+            default -> 0;
+        };
     }
 
     private boolean isTaken(List<String> urls, Configuration members) {

@@ -75,16 +75,15 @@ final class MemberOracle {
     }
 
     private static boolean reflects(Configuration configuration, MemberRequest.Change change, MemberList list) {
-        if (change instanceof MemberRequest.Add) {
-            return has(configuration.learners(), list.addedNodeId());
-        } else if (change instanceof MemberRequest.Remove remove) {
-            return !has(configuration.members(), remove.nodeId());
-        } else if (change instanceof MemberRequest.Promote promote) {
-            return has(configuration.voters(), promote.nodeId()) && !has(configuration.voters(), promote.replaces());
-        } else if (change instanceof MemberRequest.Rebind rebind) {
-            return configuration.learners().contains(new Member(rebind.nodeId(), rebind.diskId()));
-        }
-        return true;
+        return switch (change) {
+            case MemberRequest.Add _ -> has(configuration.learners(), list.addedNodeId());
+            case MemberRequest.Remove remove -> !has(configuration.members(), remove.nodeId());
+            case MemberRequest.Promote promote ->
+                has(configuration.voters(), promote.nodeId()) && !has(configuration.voters(), promote.replaces());
+            case MemberRequest.Rebind rebind ->
+                configuration.learners().contains(new Member(rebind.nodeId(), rebind.diskId()));
+            default -> true;
+        };
     }
 
     static boolean has(List<Member> members, long nodeId) {

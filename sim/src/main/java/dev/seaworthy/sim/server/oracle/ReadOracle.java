@@ -133,27 +133,31 @@ record ReadOracle(CommittedLog log, LoginRegistry logins) {
 
     private static boolean agrees(StoreView store, Request<?> request, Object value) {
         AuthState auth = store.auth();
-        if (request instanceof LeaseRequest.TimeToLive ask) {
-            return agrees(store, ask, (LeaseRequest.Remaining) value);
-        } else if (request instanceof LeaseRequest.ListLeases) {
-            // The leases of tokens have negative ids, and are not listed.
-            List<Long> ids =
-                    store.leases().stream().map(Lease::id).filter(id -> id > 0).toList();
-            return value instanceof List<?> listed && listed.size() == ids.size() && listed.containsAll(ids);
-        } else if (request instanceof AuthRequest.GetAuthStatus) {
-            return value.equals(new AuthRequest.AuthStatus(auth.enabled(), auth.revision()));
-        } else if (request instanceof AuthRequest.GetUser get) {
-            return auth.user(get.user()) != null
-                    && value.equals(auth.user(get.user()).roles());
-        } else if (request instanceof AuthRequest.GetRole get && !get.role().equals(User.ROOT)) {
-            return auth.role(get.role()) != null
-                    && value.equals(auth.role(get.role()).permissions());
-        } else if (request instanceof AuthRequest.ListUsers) {
-            return value.equals(auth.users().stream().map(User::name).toList());
-        } else if (request instanceof AuthRequest.ListRoles) {
-            return value.equals(auth.roles().stream().map(Role::name).toList());
-        }
-        return true;
+        return switch (request) {
+            case LeaseRequest.TimeToLive ask -> agrees(store, ask, (LeaseRequest.Remaining) value);
+            case LeaseRequest.ListLeases _ -> {
+                // The leases of tokens have negative ids, and are not listed.
+                List<Long> ids = store.leases().stream()
+                        .map(Lease::id)
+                        .filter(id -> id > 0)
+                        .toList();
+                yield value instanceof List<?> listed && listed.size() == ids.size() && listed.containsAll(ids);
+            }
+            case AuthRequest.GetAuthStatus _ ->
+                value.equals(new AuthRequest.AuthStatus(auth.enabled(), auth.revision()));
+            case AuthRequest.GetUser get ->
+                auth.user(get.user()) != null
+                        && value.equals(auth.user(get.user()).roles());
+            case AuthRequest.GetRole get
+            when !get.role().equals(User.ROOT) ->
+                auth.role(get.role()) != null
+                        && value.equals(auth.role(get.role()).permissions());
+            case AuthRequest.ListUsers _ ->
+                value.equals(auth.users().stream().map(User::name).toList());
+            case AuthRequest.ListRoles _ ->
+                value.equals(auth.roles().stream().map(Role::name).toList());
+            default -> true;
+        };
     }
 
     private static boolean agrees(StoreView store, LeaseRequest.TimeToLive ask, LeaseRequest.Remaining remaining) {

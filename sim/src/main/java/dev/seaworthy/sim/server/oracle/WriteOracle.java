@@ -62,26 +62,26 @@ final class WriteOracle {
 
     /** The command that a request asks for; null if it asks for none, or the server chooses its content. */
     private KvCommand command(Request<?> request) {
-        if (request instanceof KvRequest.Write write) {
-            return write.command();
-        } else if (request instanceof KvRequest.CompactAt compact && compact.revision() > 0) {
-            return new Compact(compact.revision());
-        } else if (request instanceof LeaseRequest.Revoke revoke) {
-            return new LeaseCommand.Revoke(revoke.id());
-        } else if (request instanceof LeaseRequest.Grant grant && grant.id() != 0) {
-            long ttlSeconds = Math.max(
-                    grant.ttlSeconds(), cluster.spec().limits().leases().ttlSecondsMin());
-            return ttlSeconds > Lease.TTL_SECONDS_MAX ? null : new LeaseCommand.Grant(grant.id(), ttlSeconds);
-        } else if (request instanceof AuthRequest.Change change) {
-            return change.command();
-        } else if (request instanceof AuthRequest.AddUser add) {
-            AuthRequest.Password it = add.password();
-            return new AuthCommand.AddUser(
-                    add.user(), it == null ? "" : it.hashed() ? it.text() : Passwords.hash(it.text()));
-        } else if (request instanceof AuthRequest.ChangePassword change) {
-            return new AuthCommand.ChangePassword(change.user(), "");
-        }
-        return request instanceof AuthRequest.Enable ? new AuthCommand.Enable(new byte[] {0}) : null;
+        return switch (request) {
+            case KvRequest.Write write -> write.command();
+            case KvRequest.CompactAt compact when compact.revision() > 0 -> new Compact(compact.revision());
+            case LeaseRequest.Revoke revoke -> new LeaseCommand.Revoke(revoke.id());
+            case LeaseRequest.Grant grant
+            when grant.id() != 0 -> {
+                long ttlSeconds = Math.max(
+                        grant.ttlSeconds(), cluster.spec().limits().leases().ttlSecondsMin());
+                yield ttlSeconds > Lease.TTL_SECONDS_MAX ? null : new LeaseCommand.Grant(grant.id(), ttlSeconds);
+            }
+            case AuthRequest.Change change -> change.command();
+            case AuthRequest.AddUser add -> {
+                AuthRequest.Password it = add.password();
+                yield new AuthCommand.AddUser(
+                        add.user(), it == null ? "" : it.hashed() ? it.text() : Passwords.hash(it.text()));
+            }
+            case AuthRequest.ChangePassword change -> new AuthCommand.ChangePassword(change.user(), "");
+            case AuthRequest.Enable _ -> new AuthCommand.Enable(new byte[] {0});
+            default -> null;
+        };
     }
 
     /** A command of the log without the parts that the server chooses. */

@@ -31,9 +31,8 @@ final class CallBudget {
     }
 
     private record Usage(long nanos, long bytes) {
-        @SuppressWarnings("deprecation") // Java 17 has no threadId
         static Usage of(Thread thread) {
-            long id = thread.getId();
+            long id = thread.threadId();
             return new Usage(THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(id) : 0, allocatedBytes(id));
         }
 

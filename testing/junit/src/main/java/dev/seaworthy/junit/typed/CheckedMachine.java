@@ -107,7 +107,7 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
                         return EvaluatedCall.recording(super.begin(basis, failures), basis, checker == null);
                     }
 
-                    /** The specification cannot wait for a worker, because it changes with the next entry. */
+                    // The specification cannot wait for a worker, because it changes with the next entry.
                     @Override
                     public Query prepare(byte[] query, EvaluationListener failures) {
                         byte[] answer = query(query);

@@ -96,18 +96,21 @@ record Extremes(String place, List<?> values, Function<Object, Object> insert) {
     }
 
     private static Stream<Extremes> ofTime(Object value) {
-        if (value instanceof Duration) {
-            return Stream.concat(
-                    range(Duration::ofSeconds, Duration.ofSeconds(-Long.MAX_VALUE), Duration.ofSeconds(Long.MAX_VALUE)),
-                    each(Duration.ofNanos(1)));
-        } else if (value instanceof Instant instant) {
-            return Stream.concat(range(instant::plusSeconds, Instant.MIN, Instant.MAX), each(Instant.EPOCH));
-        } else if (value instanceof LocalDate date) {
-            return range(date::plusDays, LocalDate.MIN, LocalDate.MAX);
-        } else if (value instanceof LocalDateTime time) {
-            return range(time::plusSeconds, LocalDateTime.MIN, LocalDateTime.MAX);
-        }
-        return value instanceof LocalTime ? each(LocalTime.MIN, LocalTime.MAX) : Stream.empty();
+        return switch (value) {
+            case Duration _ ->
+                Stream.concat(
+                        range(
+                                Duration::ofSeconds,
+                                Duration.ofSeconds(-Long.MAX_VALUE),
+                                Duration.ofSeconds(Long.MAX_VALUE)),
+                        each(Duration.ofNanos(1)));
+            case Instant instant ->
+                Stream.concat(range(instant::plusSeconds, Instant.MIN, Instant.MAX), each(Instant.EPOCH));
+            case LocalDate date -> range(date::plusDays, LocalDate.MIN, LocalDate.MAX);
+            case LocalDateTime time -> range(time::plusSeconds, LocalDateTime.MIN, LocalDateTime.MAX);
+            case LocalTime _ -> each(LocalTime.MIN, LocalTime.MAX);
+            case null, default -> Stream.empty();
+        };
     }
 
     private static Stream<Extremes> each(Object... values) {

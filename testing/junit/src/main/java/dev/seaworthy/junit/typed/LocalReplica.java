@@ -43,7 +43,7 @@ final class LocalReplica implements CommandContext {
     private final MemoryMachine machine;
     private final Map<String, Timer> timers = new HashMap<>();
     private final TreeSet<Timer> byTime =
-            new TreeSet<>(Comparator.comparing(Timer::due).thenComparing(Timer::number));
+            new TreeSet<>(Comparator.comparing(Timer::due).thenComparingLong(Timer::number));
     private final List<Subscription.Event> events = new ArrayList<>();
     private Instant now;
     private long index;
@@ -71,7 +71,7 @@ final class LocalReplica implements CommandContext {
             }
             now = timer.due();
             cancel(timer.id());
-            byte[] unused = call(null, timer.id());
+            var _ = call(null, timer.id());
         }
         now = end;
     }

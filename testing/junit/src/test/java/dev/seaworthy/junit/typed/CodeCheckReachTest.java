@@ -18,6 +18,7 @@ import java.io.StringWriter;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -344,7 +345,7 @@ class CodeCheckReachTest {
         public long run() throws IOException, SQLException {
             Collections.shuffle(words);
             Files.writeString(file.toPath(), RandomGenerator.getDefault() + " " + TimeZone.getDefault());
-            new PrintWriter(file, "UTF-8").close();
+            new PrintWriter(file, StandardCharsets.UTF_8).close();
             new Socket().close();
             client.sendAsync(null, null).join();
             DriverManager.getConnection("").close();

@@ -88,7 +88,7 @@ final class AppendWorkload implements Workload {
     /** @throws KvClientException if the transaction has no answer */
     private void record(List<List<Object>> parts) {
         try {
-            Object unused = shared.recorder().call("txn", parts, () -> {
+            Object _ = shared.recorder().call("txn", parts, () -> {
                 try {
                     return execute(parts);
                 } catch (KvClientException e) {

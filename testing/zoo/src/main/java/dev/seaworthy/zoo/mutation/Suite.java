@@ -65,7 +65,7 @@ public record Suite(Class<?> main, List<Path> classPath, Path directory, List<St
     public static void serve(Function<String, Optional<String>> run) throws IOException {
         // A test that hangs does not notice the end of its input.
         ProcessHandle.current().parent().ifPresent(parent -> {
-            CompletableFuture<Void> unused =
+            CompletableFuture<Void> _ =
                     parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
         });
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
