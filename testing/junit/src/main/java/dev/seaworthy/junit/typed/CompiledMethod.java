@@ -1,21 +1,31 @@
 package dev.seaworthy.junit.typed;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.LoadableConstantEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Field;
-import java.net.URL;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /**
- * A method and the calls in its code, as {@code javap} prints them. A lambda or method reference counts as a call. A
- * static initializer is divided into parts, each of which ends with an assignment to a static field.
+ * A method and the calls in its code. A lambda or method reference counts as a call. A static initializer is divided
+ * into parts, each of which ends with an assignment to a static field.
  *
  * @param name {@code <init>} for a constructor, and {@code <clinit>} for a static initializer
  * @param descriptor the JVM's notation of the parameter and return types
@@ -29,18 +39,11 @@ record CompiledMethod(
         boolean testsForNull,
         List<Call> calls,
         List<Call> sources) {
-    private static final Pattern SECTION = Pattern.compile("\\n(?= {0,2}\\S)");
-    private static final Pattern HEADER =
-            Pattern.compile("  (?:static \\{\\}|(?:.* )?(\\S+)\\().*\\R +descriptor: (\\S+)");
-    private static final Pattern BOOTSTRAP = Pattern.compile("  (\\d+): #");
-    private static final Pattern DYNAMIC = Pattern.compile("// InvokeDynamic #(\\d+):");
-    private static final Pattern NULL_TEST = Pattern.compile(": if(non)?null |requireNonNullElse|Optional.ofNullable");
+    private static final Pattern DEFAULT_FOR_NULL =
+            Pattern.compile("java\\.util\\.(Objects\\.requireNonNullElse|Optional\\.ofNullable)");
     private static final Pattern LOGGING = Pattern.compile("[\\w.$]*[.$](\\w*Logger|Log|PrintStream)\\.");
-    private static final Pattern WRITE = Pattern.compile("(?m)^ +\\d+: putstatic .*$");
-    private static final Pattern CALL = Pattern.compile("(?:(invoke\\w+|getstatic|putstatic) .*// (?:\\w*Method|Field)"
-            + "|(REF_(?:invoke|new)\\w+)) (?:(\\S+)\\.)?\"?([^\\s.\"]+)\"?:(\\S+)");
 
-    /** Running javap takes longer than all other steps, and a test checks its rules for each range of seeds. */
+    /** A test checks its rules for each range of seeds. */
     private static final ClassValue<List<CompiledMethod>> KNOWN = new ClassValue<>() {
         @Override
         protected List<CompiledMethod> computeValue(Class<?> type) {
@@ -58,6 +61,14 @@ record CompiledMethod(
             WRITE
         }
 
+        static Call of(MemberRefEntry target, Kind kind) {
+            return new Call(
+                    target.owner().asInternalName().replace('/', '.'),
+                    target.name().stringValue(),
+                    target.type().stringValue(),
+                    kind);
+        }
+
         boolean matches(Pattern start) {
             return start.matcher(className + "." + name + descriptor).lookingAt();
         }
@@ -69,72 +80,94 @@ record CompiledMethod(
         }
     }
 
-    /** Logs a warning, and returns none, if the class cannot be read. */
+    /** Logs a warning, and returns none, if the class has no file. */
     static List<CompiledMethod> allOf(Class<?> type) {
         return KNOWN.get(type);
     }
 
     private static List<CompiledMethod> parse(Class<?> type) {
-        List<String> sections = List.of(SECTION.split(disassemble(type)));
-        Map<String, String> bootstraps = new HashMap<>();
-        for (String section : sections) {
-            Matcher bootstrap = BOOTSTRAP.matcher(section);
-            if (bootstrap.lookingAt()) {
-                bootstraps.put(bootstrap.group(1), section);
-            }
-        }
         List<CompiledMethod> methods = new ArrayList<>();
-        for (String section : sections) {
-            Matcher header = HEADER.matcher(section);
-            if (header.lookingAt()) {
-                String name = type.getName().equals(header.group(1))
-                        ? "<init>"
-                        : Objects.requireNonNullElse(header.group(1), "<clinit>");
-                boolean isPrivate = section.startsWith("  private ");
-                StringBuilder upToPart = new StringBuilder();
-                for (String part : name.equals("<clinit>") ? splitAfterWrites(section) : List.of(section)) {
-                    upToPart.append(part);
-                    methods.add(new CompiledMethod(
-                            type,
-                            name,
-                            header.group(2),
-                            isPrivate,
-                            NULL_TEST.matcher(part).find(),
-                            calls(type, withBootstraps(part, bootstraps)),
-                            calls(type, ValueFlow.sourcesOf(upToPart.toString()))));
+        for (MethodModel method : methodsIn(type)) {
+            List<CodeElement> code = method.code().map(CodeModel::elementList).orElse(List.of());
+            int start = 0;
+            for (int i = 0; i < code.size() && method.methodName().equalsString("<clinit>"); i++) {
+                if (code.get(i) instanceof FieldInstruction access && access.opcode() == Opcode.PUTSTATIC) {
+                    methods.add(of(type, method, code.subList(0, i + 1), start));
+                    start = i + 1;
                 }
             }
+            methods.add(of(type, method, code, start));
         }
         return List.copyOf(methods);
     }
 
-    private static List<String> splitAfterWrites(String code) {
-        return List.of(WRITE.matcher(code).replaceAll("$0\0").split("\0", -1));
+    private static List<MethodModel> methodsIn(Class<?> type) {
+        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            if (file == null) {
+                System.getLogger(ServiceSimulation.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "the code of " + type.getName() + " was not checked: that needs its class file");
+                return List.of();
+            }
+            return ClassFile.of().parse(file.readAllBytes()).methods();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the class file of " + type.getName(), e);
+        }
     }
 
-    private static String withBootstraps(String instructions, Map<String, String> bootstraps) {
-        StringBuilder code = new StringBuilder(instructions);
-        DYNAMIC.matcher(instructions).results().forEach(it -> code.append('\n').append(bootstraps.get(it.group(1))));
-        return code.toString();
+    /** The part of the code that begins at {@code start}. Earlier code may compute its value. */
+    private static CompiledMethod of(Class<?> type, MethodModel method, List<CodeElement> code, int start) {
+        List<CodeElement> part = code.subList(start, code.size());
+        List<Call> calls =
+                Stream.concat(directCalls(part), methodReferences(part)).toList();
+        return new CompiledMethod(
+                type,
+                method.methodName().stringValue(),
+                method.methodType().stringValue(),
+                method.flags().has(AccessFlag.PRIVATE),
+                part.stream().anyMatch(CompiledMethod::branchesOnNull)
+                        || calls.stream().anyMatch(it -> it.matches(DEFAULT_FOR_NULL)),
+                calls,
+                directCalls(ValueFlow.sourcesOf(code)).toList());
     }
 
-    private static List<Call> calls(Class<?> type, String code) {
-        return CALL.matcher(code)
-                .results()
-                .map(it -> new Call(
-                        it.group(3) == null ? type.getName() : it.group(3).replace('/', '.'),
-                        it.group(4),
-                        it.group(5),
-                        kindOf(Objects.requireNonNullElse(it.group(1), it.group(2)))))
-                .toList();
+    private static boolean branchesOnNull(CodeElement element) {
+        return element instanceof BranchInstruction branch
+                && (branch.opcode() == Opcode.IFNULL || branch.opcode() == Opcode.IFNONNULL);
     }
 
-    private static Call.Kind kindOf(String instruction) {
-        return switch (instruction) {
-            case "getstatic" -> Call.Kind.READ;
-            case "putstatic" -> Call.Kind.WRITE;
-            default -> instruction.matches("(?i).*(virtual|interface)") ? Call.Kind.VIRTUAL : Call.Kind.DIRECT;
-        };
+    private static Stream<Call> directCalls(List<CodeElement> code) {
+        return code.stream().flatMap(element -> switch (element) {
+            case InvokeInstruction it -> {
+                boolean isVirtual = it.opcode() == Opcode.INVOKEVIRTUAL || it.opcode() == Opcode.INVOKEINTERFACE;
+                yield Stream.of(Call.of(it.method(), isVirtual ? Call.Kind.VIRTUAL : Call.Kind.DIRECT));
+            }
+            case FieldInstruction it
+            when it.opcode() == Opcode.GETSTATIC -> Stream.of(Call.of(it.field(), Call.Kind.READ));
+            case FieldInstruction it
+            when it.opcode() == Opcode.PUTSTATIC -> Stream.of(Call.of(it.field(), Call.Kind.WRITE));
+            default -> Stream.empty();
+        });
+    }
+
+    /** Includes lambdas, which refer to a method that the compiler has written. */
+    private static Stream<Call> methodReferences(List<CodeElement> code) {
+        Stream.Builder<Call> calls = Stream.builder();
+        for (CodeElement element : code) {
+            if (element instanceof InvokeDynamicInstruction dynamic) {
+                for (LoadableConstantEntry argument :
+                        dynamic.invokedynamic().bootstrap().arguments()) {
+                    // The smaller kinds are those of fields.
+                    if (argument instanceof MethodHandleEntry it && it.kind() >= MethodHandleInfo.REF_invokeVirtual) {
+                        boolean isVirtual = it.kind() == MethodHandleInfo.REF_invokeVirtual
+                                || it.kind() == MethodHandleInfo.REF_invokeInterface;
+                        calls.add(Call.of(it.reference(), isVirtual ? Call.Kind.VIRTUAL : Call.Kind.DIRECT));
+                    }
+                }
+            }
+        }
+        return calls.build();
     }
 
     /** The field whose value this part of a static initializer computes; null for the code after the last one. */
@@ -156,23 +189,6 @@ record CompiledMethod(
                 .anyMatch(it -> it.kind() == Call.Kind.READ
                         && it.name().equals(field.getName())
                         && it.className().equals(field.getDeclaringClass().getName()));
-    }
-
-    private static String disassemble(Class<?> type) {
-        URL file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
-        StringWriter text = new StringWriter();
-        PrintWriter out = new PrintWriter(text);
-        if (file == null
-                || ToolProvider.findFirst("javap")
-                                .map(it -> it.run(out, out, "-v", "-p", file.toString()))
-                                .orElse(1)
-                        != 0) {
-            System.getLogger(ServiceSimulation.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "the code of " + type.getName() + " was not checked: that needs its class file and javap");
-        }
-        return text.toString();
     }
 
     /** As in the source, such as {@code Bank.transfer}; for a lambda, the method that contains it. */
