@@ -15,6 +15,9 @@ import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Field;
@@ -133,8 +136,17 @@ record CompiledMethod(
     }
 
     private static boolean branchesOnNull(CodeElement element) {
-        return element instanceof BranchInstruction branch
-                && (branch.opcode() == Opcode.IFNULL || branch.opcode() == Opcode.IFNONNULL);
+        return switch (element) {
+            case BranchInstruction it -> it.opcode() == Opcode.IFNULL || it.opcode() == Opcode.IFNONNULL;
+            case TableSwitchInstruction it -> hasNullCase(it.cases());
+            case LookupSwitchInstruction it -> hasNullCase(it.cases());
+            default -> false;
+        };
+    }
+
+    /** A pattern switch numbers its cases from 0, and gives null the number -1. */
+    private static boolean hasNullCase(List<SwitchCase> cases) {
+        return cases.stream().anyMatch(it -> it.caseValue() == -1);
     }
 
     private static Stream<Call> directCalls(List<CodeElement> code) {

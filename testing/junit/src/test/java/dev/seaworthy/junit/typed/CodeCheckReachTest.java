@@ -142,6 +142,27 @@ class CodeCheckReachTest {
                 warnings(Logging.class, tx -> new Logging() {}));
     }
 
+    record Dated(Instant placed) {
+        Dated {
+            placed = switch (placed) {
+                case null -> Instant.now();
+                case Instant early when early.isBefore(Instant.EPOCH) -> Instant.EPOCH;
+                default -> placed;
+            };
+        }
+    }
+
+    interface Dating {
+        default void place(Dated order) {}
+    }
+
+    @Test
+    void defaultInAPatternSwitchOnlyWarns() {
+        assertLinesMatch(
+                List.of("new Dated calls Instant.now during Dating.place.*"),
+                warnings(Dating.class, _ -> new Dating() {}));
+    }
+
     @Test
     void accessorOfAResultOrOfAnErrorFails() {
         String call = "Stamp.millis calls System.currentTimeMillis during ";
