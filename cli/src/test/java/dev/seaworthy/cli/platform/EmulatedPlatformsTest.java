@@ -2,6 +2,7 @@ package dev.seaworthy.cli.platform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.node.Nodes;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("e2e")
 @Timeout(900)
 @EnabledIfSystemProperty(
-        named = "seaworthy.jdk.windows",
+        named = "seaworthy.jdk.aarch64",
         matches = ".+",
         disabledReason = "needs the emulated JVMs that .ci/run platforms sets up")
 class EmulatedPlatformsTest {
@@ -89,7 +90,7 @@ class EmulatedPlatformsTest {
         }
         ProcessBuilder cmd = new ProcessBuilder().directory(installation.toFile());
         cmd.environment().put("SEAWORTHY_CLASSPATH", String.join(";", folders));
-        String shell = System.getProperty("seaworthy.jdk.windows") + "/cmd";
+        String shell = jdkOf(WINDOWS) + "/cmd";
 
         assertTrue(run(0, cmd.command(shell, "seaworthy.cmd", "sim", "--seeds", "1..2"))
                 .contains("No violation"));
@@ -111,10 +112,14 @@ class EmulatedPlatformsTest {
                 .group();
     }
 
+    private static String jdkOf(String platform) {
+        String folder = System.getProperty("seaworthy.jdk." + platform, "");
+        assumeFalse(folder.isEmpty(), "there is no JDK for " + platform);
+        return folder;
+    }
+
     private String java(String platform, Class<?> main, String... arguments) throws Exception {
-        String folder = platform.equals(HOST)
-                ? System.getProperty("java.home") + "/bin"
-                : System.getProperty("seaworthy.jdk." + platform);
+        String folder = platform.equals(HOST) ? System.getProperty("java.home") + "/bin" : jdkOf(platform);
         String classPath = System.getProperty("java.class.path").replace(':', platform.equals(WINDOWS) ? ';' : ':');
         List<String> command = new ArrayList<>(List.of(
                 folder + "/java",
