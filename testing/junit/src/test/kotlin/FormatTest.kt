@@ -65,8 +65,12 @@ class FormatTest {
         fun draw(drawing: Drawing, shapes: List<Shape>, fills: Map<Key, List<Fill>>, @Since(2) copies: Int): List<Shape>
     }
 
+    /** Kotlin 2.3 puts an annotation without a target only there. */
     @JvmRecord
-    data class Released(@Since(2) val title: String)
+    data class Released(@param:Since(2) val title: String)
+
+    @JvmRecord
+    data class Titled(@Since(2) val title: String)
 
     private val drawing = Drawing(
         Key("z", "a", 7), "sun", 3, mapOf("sky" to setOf(Solid(), Clear)), Optional.of(Circle(1)),
@@ -93,6 +97,11 @@ class FormatTest {
     @Test
     fun jvmRecordKeepsItsReleasedFormat() {
         assertEquals("""{"title":"sun"}""", encode(Released::class.java, Released("sun"), 1))
+    }
+
+    @Test
+    fun annotationOfAJvmRecordComponentTakesEffect() {
+        assertEquals("{}", encode(Titled::class.java, Titled("sun"), 1))
     }
 
     @Test
