@@ -13,6 +13,8 @@
 
     <properties>
         <module.name>dev.seaworthy.engine</module.name>
+        <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
+        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <rules.determinism.skip>false</rules.determinism.skip>
     </properties>
 
