@@ -26,6 +26,7 @@ class IsolationDifferentialTest {
         compare(hasLists, seed);
     }
 
+    @Tag("release")
     @Tag("slow")
     @Property(tries = 12_000, seed = "9", shrinking = ShrinkingMode.OFF)
     void manyVerdictsAgreeWithTheDefinitions(@ForAll boolean hasLists, @ForAll long seed) {

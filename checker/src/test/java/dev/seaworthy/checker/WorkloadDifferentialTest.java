@@ -29,6 +29,7 @@ class WorkloadDifferentialTest {
         compare(workload, seed);
     }
 
+    @Tag("release")
     @Tag("slow")
     @Property(tries = 60_000, seed = "6", shrinking = ShrinkingMode.OFF)
     void manyVerdictsAgreeWithTheDefinition(@ForAll("workloads") String workload, @ForAll long seed) {

@@ -111,6 +111,7 @@ class CaseFloorsTest {
         assertEquals(List.of(), tooFew);
     }
 
+    @Tag("release")
     @Test
     void canariesJudgeEveryPromiseUnderEveryLastingFault() {
         RaftSimulator simulator = new RaftSimulator();

@@ -104,6 +104,7 @@ class MutantRunnerTest {
         assertEquals(List.of(), MutantBuild.drawGuards(HOME, "RetryPolicy.forReconnect", 10, 1));
     }
 
+    @Tag("release")
     @Test
     void theSimulatorKillsMostOfASampleOfTheElections() {
         JsonNode mutants = mutants("--only", "Elections.", "--sample", "12", "--seeds", "6", "--jobs", "1", "--json")

@@ -35,6 +35,7 @@ class SweepCommandsTest {
     @TempDir
     private Path folder;
 
+    @Tag("release")
     @Test
     void timedSimShardsAndCampaignsRunTheSameSweepsAndKeepTheHashOfTheirSeeds() {
         JsonNode plain = json("sim --seeds 49..50");

@@ -80,6 +80,7 @@ class FlippedBitTest {
     private ServiceClient<Rows> client;
     private long checksum;
 
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"MEMBER_ON_DISK", "HOST_ON_DISK"})
     void bitInAnyFileOfOneReplicaLosesNothing(ServiceProcess.Kind kind) throws Exception {

@@ -58,6 +58,7 @@ class LargeStateTest {
         }
     }
 
+    @Tag("release")
     @Test
     void stateBeyondTheHeapIsRestartedTransferredAndRestored(@TempDir Path home) throws Exception {
         ChildJvm.assertSucceeds(

@@ -82,6 +82,7 @@ class ZooTest {
                                 bug::toString)));
     }
 
+    @Tag("release")
     @Test
     void quickBugsAreFoundInTheFirstSeeds() {
         String names = String.join(",", QUICK) + "," + String.join(",", QUICK_IN_GROUPS);
