@@ -30,6 +30,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -348,12 +351,18 @@ class RepairFromIntactCopiesTest {
     }
 
     private static void flip(Path folder, String marker) throws IOException {
+        // LevelDB's log has a header of seven bytes every 32 KiB, which may be inside the marker.
+        Pattern pattern = Pattern.compile(marker.chars()
+                .mapToObj(it -> Pattern.quote(Character.toString(it)))
+                .collect(Collectors.joining("(?s:.{7})?")));
         boolean isFound = false;
         for (Path file : filesIn(folder)) {
-            String content = Files.readString(file, ISO_8859_1);
-            isFound |= content.contains(marker);
-            Files.writeString(
-                    file, content.replace(marker, (char) (marker.charAt(0) ^ 1) + marker.substring(1)), ISO_8859_1);
+            byte[] content = Files.readAllBytes(file);
+            for (Matcher found = pattern.matcher(new String(content, ISO_8859_1)); found.find(); ) {
+                content[found.start()] ^= 1;
+                isFound = true;
+            }
+            Files.write(file, content);
         }
         assertTrue(isFound, marker);
     }
