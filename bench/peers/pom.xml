@@ -15,8 +15,9 @@
     <properties>
         <module.name>dev.seaworthy.peers</module.name>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <!-- SOFAJRaft's RPC library is built for Netty 4.1. -->
+        <!-- SOFAJRaft's RPC library is built for Netty 4.1, and its messages for Protobuf 3. -->
         <netty.version>4.1.141.Final</netty.version>
+        <protobuf.version>3.25.5</protobuf.version>
         <ratis.version>3.3.0</ratis.version>
     </properties>
 

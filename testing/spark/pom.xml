@@ -18,6 +18,7 @@
         <!-- Spark runs only with the versions that it was built for. -->
         <jackson.version>2.21.2</jackson.version>
         <netty.version>4.2.13.Final</netty.version>
+        <protobuf.version>4.33.5</protobuf.version>
         <!-- Standard input and output are its interface. -->
         <rules.console.skip>true</rules.console.skip>
     </properties>
