@@ -129,22 +129,29 @@ record CompiledMethod(
                 method.methodName().stringValue(),
                 method.methodType().stringValue(),
                 method.flags().has(AccessFlag.PRIVATE),
-                part.stream().anyMatch(CompiledMethod::branchesOnNull)
-                        || calls.stream().anyMatch(it -> it.matches(DEFAULT_FOR_NULL)),
+                branchesOnNull(part) || calls.stream().anyMatch(it -> it.matches(DEFAULT_FOR_NULL)),
                 calls,
                 directCalls(ValueFlow.sourcesOf(code)).toList());
     }
 
-    private static boolean branchesOnNull(CodeElement element) {
-        return switch (element) {
-            case BranchInstruction it -> it.opcode() == Opcode.IFNULL || it.opcode() == Opcode.IFNONNULL;
-            case TableSwitchInstruction it -> hasNullCase(it.cases());
-            case LookupSwitchInstruction it -> hasNullCase(it.cases());
-            default -> false;
-        };
+    private static boolean branchesOnNull(List<CodeElement> code) {
+        boolean isPatternSwitch = false;
+        for (CodeElement element : code) {
+            boolean branches = switch (element) {
+                case BranchInstruction it -> it.opcode() == Opcode.IFNULL || it.opcode() == Opcode.IFNONNULL;
+                case TableSwitchInstruction it -> isPatternSwitch && hasNullCase(it.cases());
+                case LookupSwitchInstruction it -> isPatternSwitch && hasNullCase(it.cases());
+                default -> false;
+            };
+            if (branches) {
+                return true;
+            }
+            isPatternSwitch = element instanceof InvokeDynamicInstruction;
+        }
+        return false;
     }
 
-    /** A pattern switch numbers its cases from 0, and gives null the number -1. */
+    /** A pattern switch gets the number of its case from a dynamic call, which returns -1 for null. */
     private static boolean hasNullCase(List<SwitchCase> cases) {
         return cases.stream().anyMatch(it -> it.caseValue() == -1);
     }

@@ -163,6 +163,28 @@ class CodeCheckReachTest {
                 warnings(Dating.class, _ -> new Dating() {}));
     }
 
+    record Delayed(long millis, int days) {
+        Delayed {
+            switch (days) {
+                case -1 -> millis = System.currentTimeMillis();
+                case 0 -> millis = 0;
+                default -> {}
+            }
+        }
+    }
+
+    interface Delaying {
+        default void place(Delayed order) {}
+    }
+
+    @Test
+    void caseOfMinusOneIsNoTestForNull() {
+        assertFails(
+                "new Delayed calls System.currentTimeMillis during Delaying.place",
+                Delaying.class,
+                _ -> new Delaying() {});
+    }
+
     @Test
     void accessorOfAResultOrOfAnErrorFails() {
         String call = "Stamp.millis calls System.currentTimeMillis during ";
