@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** As {@link ReleasedDataTest}, for members, hosts and backups that have run {@link ReleasedLedger}. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -40,28 +42,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedServicesTest {
     private static final String IN_MEMORY = "in-memory";
 
+    /** The release, the kind of tables, and what the log has. */
+    static final List<Arguments> MEMBERS = List.of(
+            Arguments.of("0.5.0", IN_MEMORY, "commands"),
+            Arguments.of("0.5.0", "on-disk", "commands"),
+            Arguments.of("0.6.0", IN_MEMORY, "outcomes"),
+            Arguments.of("0.6.0", "on-disk", "outcomes"));
+
     @TempDir
     Path home;
 
     @ParameterizedTest
-    @CsvSource({
-        "0.5.0, in-memory, commands",
-        "0.5.0, on-disk, commands",
-        "0.6.0, in-memory, outcomes",
-        "0.6.0, on-disk, outcomes"
-    })
+    @FieldSource("MEMBERS")
     void memberKeepsItsTablesEventsAndTimer(String release, String kind, String log) throws Exception {
         unpack(release, "services.zip");
         assertResumes(kind, log, home.resolve(kind), Nodes.freeAddresses(1).get(0));
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0.5.0, in-memory, commands",
-        "0.5.0, on-disk, commands",
-        "0.6.0, in-memory, outcomes",
-        "0.6.0, on-disk, outcomes"
-    })
+    @FieldSource("MEMBERS")
     void backupKeepsTheTablesEventsAndTimer(String release, String kind, String log) throws Exception {
         unpack(release, "services.zip");
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
