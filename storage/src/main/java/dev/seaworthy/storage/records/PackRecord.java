@@ -3,6 +3,7 @@ package dev.seaworthy.storage.records;
 import dev.seaworthy.storage.EntryRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -59,6 +60,6 @@ public final class PackRecord {
             records.add(Arrays.copyOfRange(value, at, at + size));
             at += size;
         }
-        return List.copyOf(records);
+        return Collections.unmodifiableList(records);
     }
 }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -205,7 +206,7 @@ final class OpenTransaction implements Transaction {
                 all.add(new OpenIndex<>(index, this).changeOf(rowKey, before, after));
             }
         }
-        return List.copyOf(all);
+        return Collections.unmodifiableList(all);
     }
 
     /** See {@link OpenIndex#isStale}. Without the user's code, that cannot be known. */
