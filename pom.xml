@@ -67,7 +67,8 @@
         <leveldbjni.version>1.8</leveldbjni.version>
         <jackson.version>2.23.1</jackson.version>
         <netty.version>4.2.22.Final</netty.version>
-        <grpc.version>1.86.0</grpc.version>
+        <!-- 1.86 needs a class that Netty 4.1 lacks, and so do the releases of 4.2 that frameworks still pin. -->
+        <grpc.version>1.85.1</grpc.version>
         <protobuf.version>4.37.1</protobuf.version>
         <!-- Generated code refuses a library older than its generator, and an application may pin gRPC's Protobuf 3. -->
         <protoc.version>3.25.9</protoc.version>
