@@ -343,17 +343,16 @@ public final class SimCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--chunk must be at least 1, not " + chunk);
         }
         int threads = jobs.threads(commandContext);
-        if (seeds != null
-                && seeds.from() > 1
-                && time == null
-                && !spec.findOption("--seeds").originalStringValues().get(0).contains("..")) {
+        boolean hasLastSeed = seeds != null
+                && spec.findOption("--seeds").originalStringValues().getFirst().contains("..");
+        if (seeds != null && seeds.from() > 1 && time == null && !hasLastSeed) {
             spec.commandLine()
                     .getErr()
                     .println("seaworthy: this runs only seed " + seeds.from() + "; for so many seeds, give --seeds 1.."
                             + seeds.from());
         }
-        SeedRange range = seeds != null ? seeds : new SeedRange(1, time != null ? TIMED_SEED_MAX : sweeps ? 10 : 1_000);
-        long last = time != null && range.size() == 1 ? TIMED_SEED_MAX : range.to();
+        SeedRange range = seeds != null ? seeds : new SeedRange(1, sweeps ? 10 : 1_000);
+        long last = time != null && !hasLastSeed ? TIMED_SEED_MAX : range.to();
         return new CampaignPlan(
                 range.from(),
                 last,

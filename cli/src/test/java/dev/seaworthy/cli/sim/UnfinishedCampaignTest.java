@@ -56,6 +56,14 @@ class UnfinishedCampaignTest {
     }
 
     @Test
+    void rangeOfOneSeedEndsBeforeItsTimeLimit() {
+        JsonNode json =
+                sim("--seeds 10..10 --time 5s --json").expect(ExitCode.CLEAN).json();
+
+        assertEquals(1, json.path("seeds").asLong(), json::toString);
+    }
+
+    @Test
     void timeLimitThatIsNotReachedIsClean() {
         JsonNode json =
                 sim("--seeds 10..12 --time 1h --json").expect(ExitCode.CLEAN).json();
