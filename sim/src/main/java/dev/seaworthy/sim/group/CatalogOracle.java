@@ -196,6 +196,7 @@ public final class CatalogOracle implements CatalogChange.Monitor {
         } else if (command instanceof CatalogCommand.Move move) {
             if (current != null) {
                 move(viaNodeId, current, move);
+                cluster.plans.onMovedByOperator();
             }
         } else if (command instanceof CatalogCommand.Restore restore) {
             if (current != null

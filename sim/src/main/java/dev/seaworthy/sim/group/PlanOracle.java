@@ -46,6 +46,9 @@ public final class PlanOracle {
     /** 0 unless an operator has begun a plan, and not cancelled it. */
     private int movesMax;
 
+    /** Whether the operator has moved a group since the last plan began, as it does for a replica that halts. */
+    private boolean isOverridden;
+
     PlanOracle(HostCluster cluster) {
         this.cluster = cluster;
         Scenario scenario = cluster.world.scenario();
@@ -86,6 +89,7 @@ public final class PlanOracle {
         cluster.onActivity(GroupCatalog.GROUP_ID);
         if (command instanceof HostCommand.BeginPlan begin) {
             movesMax = begin.movesMax();
+            isOverridden = false;
             Optional.ofNullable(begin.drain()).ifPresent(it -> drained.add(it.host()));
             Optional.ofNullable(begin.drain())
                     .filter(HostTable.Drain::removes)
@@ -119,6 +123,10 @@ public final class PlanOracle {
         }
     }
 
+    void onMovedByOperator() {
+        isOverridden = true;
+    }
+
     void onRemoving(Member host) {
         if (!replaced.contains(host)) {
             report("NOT_ASKED", "a plan removes n" + host.nodeId() + ", which nobody has asked to replace");
@@ -147,6 +155,9 @@ public final class PlanOracle {
 
     /** After a rebalancing, no single exchange may spread a group further, or even out two hosts in its zones. */
     public void checkBalanced() {
+        if (isOverridden) {
+            return;
+        }
         List<Member> hosts =
                 cluster.catalogGroup.oracles.committedConfiguration().members();
         for (GroupPlacement group : placements()) {
