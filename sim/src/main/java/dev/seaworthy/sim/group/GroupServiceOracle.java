@@ -107,8 +107,8 @@ public final class GroupServiceOracle implements ReplicaSet {
                 || group.oracles.leader() == 0
                 || catalog.excuse(group.oracles.leader(), world.now()) != null) {
             return "the group or the catalog does not serve";
-        } else if (model.divergences().allVotersDiffer()) {
-            return "every voter has a wrong state";
+        } else if (!model.divergences().blockingPromotions().isEmpty()) {
+            return "a learner or every voter has a wrong state";
         }
         return group.placement().target().stream()
                         .allMatch(it -> catalog.excuse((int) it.nodeId(), world.now()) == null

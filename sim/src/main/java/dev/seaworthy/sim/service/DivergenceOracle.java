@@ -93,12 +93,26 @@ public final class DivergenceOracle {
         return current.values().stream().anyMatch(Source::differsForGood);
     }
 
-    /** Whether that holds for all voters, so that a learner can agree with none. */
-    public boolean allVotersDiffer() {
-        return reported.stream().anyMatch(it -> it.isOfState() && it.verdict() == Divergence.Verdict.NO_MAJORITY)
-                && model.replicas.oracles().committedConfiguration().voters().stream()
-                        .map(it -> current.get((int) it.nodeId()))
-                        .allMatch(it -> it != null && it.differsForGood());
+    /**
+     * The members whose wrong states keep a learner from agreeing with any voter, while no majority can halt them:
+     * either all voters, or such learners themselves.
+     */
+    public List<Member> blockingPromotions() {
+        List<Member> disputed = reported.stream()
+                .filter(it -> it.isOfState() && it.verdict() == Divergence.Verdict.NO_MAJORITY)
+                .map(Divergence::member)
+                .toList();
+        Configuration members = model.replicas.oracles().committedConfiguration();
+        return !disputed.isEmpty() && members.voters().stream().allMatch(this::differsForGood)
+                ? members.voters()
+                : members.learners().stream()
+                        .filter(it -> disputed.contains(it) && differsForGood(it))
+                        .toList();
+    }
+
+    private boolean differsForGood(Member member) {
+        Source source = current.get((int) member.nodeId());
+        return source != null && source.differsForGood();
     }
 
     /** Whether a leader has told a replica to halt. */

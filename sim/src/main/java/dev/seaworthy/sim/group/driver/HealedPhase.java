@@ -49,21 +49,19 @@ final class HealedPhase {
 
         new RemovedHostOracle(world, cluster).checkRemovalRule();
         if (world.now() >= world.scenario().healNanos()) {
-            cluster.liveGroups().toList().forEach(this::restartDifferingVoters);
+            cluster.liveGroups().toList().forEach(this::restartDifferingReplicas);
         }
         boolean hasEndedPlans = steps.plans.inspect();
         repaired = operator.inspect() && hasEndedPlans;
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }
 
-    /** No learner is promoted while all voters differ. Only their digests are wrong, so a restart corrects that. */
-    private void restartDifferingVoters(GroupGhost group) {
-        if (group.placement() != null
-                && group.placement().moving()
-                && group.service.model.divergences().allVotersDiffer()) {
-            for (Member voter : group.oracles.committedConfiguration().voters()) {
-                SimHost host = cluster.host(voter.nodeId());
-                if (host.process != null && group.running(voter) != null) {
+    /** A learner is promoted only if it agrees with a voter. Only digests are wrong, so a restart corrects that. */
+    private void restartDifferingReplicas(GroupGhost group) {
+        if (group.placement() != null && group.placement().moving()) {
+            for (Member member : group.service.model.divergences().blockingPromotions()) {
+                SimHost host = cluster.host(member.nodeId());
+                if (host.process != null && group.running(member) != null) {
                     host.crash();
                     host.startAfter(0);
                 }
