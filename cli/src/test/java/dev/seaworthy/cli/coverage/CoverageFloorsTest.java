@@ -31,6 +31,7 @@ import picocli.CommandLine;
 
 /** Runs the default seeds and a sample of the sweeps. They must be clean, and their branch coverage must not fall. */
 @Tag("e2e")
+@Tag("release")
 class CoverageFloorsTest {
     private static final int SWEEP_SEEDS = 12;
 
