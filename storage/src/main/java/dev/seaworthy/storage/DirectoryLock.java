@@ -2,15 +2,10 @@ package dev.seaworthy.storage;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.annotations.ApiStatus;
@@ -23,12 +18,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class DirectoryLock implements AutoCloseable {
     public static final String FILE = "lock";
 
-    /**
-     * The directories that this process has locked. Operating system locks belong to the process, and closing any
-     * channel of the lock file releases them, so a locked file must not even be opened again. The keys are weak,
-     * because a simulated process ends without closing its locks.
-     */
-    private static final Map<FileSystem, Set<String>> HELD = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final HeldDirectories HELD = new HeldDirectories();
 
     private final Path directory;
     private final Path held;
@@ -71,7 +61,7 @@ public final class DirectoryLock implements AutoCloseable {
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be locked", e);
         }
-        if (!heldBeside(held).add(held.toString())) {
+        if (!HELD.add(held)) {
             throw inUse(directory, "this process already");
         }
         FileChannel channel = null;
@@ -89,13 +79,9 @@ public final class DirectoryLock implements AutoCloseable {
         } finally {
             if (!locked) {
                 close(channel);
-                heldBeside(held).remove(held.toString());
+                HELD.remove(held);
             }
         }
-    }
-
-    private static Set<String> heldBeside(Path directory) {
-        return HELD.computeIfAbsent(directory.getFileSystem(), any -> ConcurrentHashMap.newKeySet());
     }
 
     /** Returns another instance for this open lock, which is released when both are closed. */
@@ -114,7 +100,7 @@ public final class DirectoryLock implements AutoCloseable {
     public void close() {
         if (!closed.getAndSet(true) && holders.decrementAndGet() == 0) {
             close(channel);
-            heldBeside(held).remove(held.toString());
+            HELD.remove(held);
         }
     }
 

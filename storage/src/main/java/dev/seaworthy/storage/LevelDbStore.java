@@ -20,8 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -57,8 +55,7 @@ import org.iq80.leveldb.WriteOptions;
  */
 @Deprecated(since = "0.3.0")
 public final class LevelDbStore implements OrderedStore {
-    /** The directories that this process has open. Opening and closing a lock file again would release its lock. */
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    private static final HeldDirectories HELD = new HeldDirectories();
 
     /** The size of the native memory blocks that a batch is copied through; larger data gets a block of its own. */
     private static final int POOL_BYTES = 64 << 10;

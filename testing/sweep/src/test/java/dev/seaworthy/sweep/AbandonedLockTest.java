@@ -3,6 +3,7 @@ package dev.seaworthy.sweep;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.seaworthy.storage.DirectoryLock;
+import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -11,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A campaign ends millions of simulated processes, none of which closes its locks. */
+/** A campaign ends millions of simulated processes, none of which closes its locks or its stores. */
 class AbandonedLockTest {
     @Test
     @Timeout(60)
@@ -28,6 +29,7 @@ class AbandonedLockTest {
         SimFileSystem files = SimFileSystem.create();
         Path data = Files.createDirectories(files.getPath("/locked"));
         assertNotNull(DirectoryLock.acquire(data));
+        assertNotNull(LevelDbStore.create(data.resolve("log")));
         return new WeakReference<>(files);
     }
 }
