@@ -119,7 +119,7 @@ record MemberCauses(
                         && (!has(members.voters(), nodeId)
                                 || !hasBegunTransfer()
                                         && members.voters().stream()
-                                                .anyMatch(it -> it.nodeId() == nodeId && !serves(it)));
+                                                .anyMatch(it -> it.nodeId() == nodeId && (!serves(it) || isSlow())));
             default -> false;
         };
     }
@@ -185,7 +185,7 @@ record MemberCauses(
         return call.isServingThroughout(member);
     }
 
-    /** A learner must catch up within an election timeout. */
+    /** A learner must catch up within an election timeout, and a voter whose syncs take longer may not lead. */
     private boolean isSlow() {
         return cluster.scenario().progressUnitNanos()
                 > cluster.scenario().limits().electionTimeoutMaxNanos();
