@@ -150,6 +150,10 @@ public final class DataReplacement {
             Directories.create(kept);
             Directories.keepPrivate(kept);
             mover.rename(data.resolve(Layout.IDENTITY), kept.resolve(MOVING));
+        } else {
+            // The interrupted run may not have synced its last rename, on which the following steps rely.
+            Directories.sync(kept);
+            Directories.sync(data);
         }
         if (!has(kept, Layout.IDENTITY)) {
             moveAll(data, kept);

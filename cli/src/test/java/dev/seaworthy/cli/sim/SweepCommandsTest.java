@@ -97,12 +97,13 @@ class SweepCommandsTest {
                 CampaignJson.of(read, seed -> "seed " + seed).findValuesAsText("replay"));
     }
 
-    /** Each once failed: the first two for bugs of the product, the others as false alarms. */
+    /** Each once failed: the first three for bugs of the product, the others as false alarms. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "migration:119:power-failure:285",
                 "host-repair:5:wrong-write:7",
+                "member-repair:1240163:no-descriptor:677",
                 "group-restore:57:wrong-write:0",
                 "member-repair:1503",
                 "member-repair:3129",
