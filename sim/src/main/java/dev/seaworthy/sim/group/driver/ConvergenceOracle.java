@@ -153,4 +153,13 @@ record ConvergenceOracle(World world, HostCluster cluster) {
                         .orElse(null)
                 : null;
     }
+
+    /** How long the rate limit needs for one snapshot to each member that is sent any. Repetitions get no time. */
+    long snapshotNanos() {
+        long bytes = cluster.groups.values().stream()
+                .flatMap(group -> group.snapshotBytes.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+        return bytes * 1_000_000_000L / cluster.spec.options().snapshotBytesPerSecond();
+    }
 }

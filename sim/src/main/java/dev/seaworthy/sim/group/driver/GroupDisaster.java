@@ -48,6 +48,7 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
 
     private final HostCluster cluster;
     private final World world;
+    private final ConvergenceOracle convergence;
     private final GroupOperator mover;
     private final StepRunner steps;
     private final DrawSequence draws;
@@ -76,6 +77,7 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
         this.steps = steps;
         this.draws = draws;
         world = cluster.world;
+        convergence = new ConvergenceOracle(world, cluster);
         operator = new RecoveryOperator(cluster, survivors, this);
         oracle = new DisasterOracle(cluster);
         limits = new RecoveryLimitsOracle(world);
@@ -163,7 +165,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
             originals.add(cluster.groups.get(groupId));
         }
         mover.move(originals.get(0).id, via, draws.percent(75) ? idsOf(survivors) : someSurvivors());
-        ConvergenceOracle convergence = new ConvergenceOracle(world, cluster);
         until(
                 "NOT_AT_REST",
                 () -> cluster.clients.isIdle() && convergence.firstDefect().isEmpty(),
@@ -461,7 +462,7 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
 
     private void until(String failure, BooleanSupplier goal, Runnable attempt) {
         for (int timeouts = 0; !goal.getAsBoolean(); timeouts++) {
-            if (timeouts == ATTEMPTS_MAX * RETRY_TIMEOUTS) {
+            if (timeouts >= ATTEMPTS_MAX * RETRY_TIMEOUTS + convergence.snapshotNanos() / world.timeoutNanos()) {
                 oracle.report(failure, "a step of the operator has failed ", ATTEMPTS_MAX, " times");
             } else if (timeouts % RETRY_TIMEOUTS == 0) {
                 attempt.run();

@@ -115,7 +115,8 @@ final class HealedPhase {
             Defect defect = firstDefect().orElse(null);
             if (defect == null) {
                 then.run();
-            } else if (world.now() - sinceNanos < TimeBound.BALANCE.nanos(world.scenario()) + snapshotNanos()) {
+            } else if (world.now() - sinceNanos
+                    < TimeBound.BALANCE.nanos(world.scenario()) + convergence.snapshotNanos()) {
                 awaitRest(sinceNanos, then);
             } else {
                 defect.sink()
@@ -128,15 +129,6 @@ final class HealedPhase {
                                 " election timeouts after the last fault");
             }
         });
-    }
-
-    /** How long the rate limit needs for one snapshot to each member that is sent any. Repetitions get no time. */
-    private long snapshotNanos() {
-        long bytes = cluster.groups.values().stream()
-                .flatMap(group -> group.snapshotBytes.values().stream())
-                .mapToLong(Long::longValue)
-                .sum();
-        return bytes * 1_000_000_000L / cluster.spec.options().snapshotBytesPerSecond();
     }
 
     private Optional<Defect> firstDefect() {
