@@ -239,9 +239,18 @@ public final class ServiceModel {
         // A leader learns that a follower has space again only with the next periodic message.
         long fullNanos = world.faults().diskFullNanos();
         boolean hadFullDisk = fullNanos >= 0 && fullNanos > arrivedNanos - TimeBound.CALL.nanos(world.scenario());
-        return servingSinceNanos(node) <= arrivedNanos && calmNanos >= aftermathNanos() && !hadFullDisk
+        boolean mayTimeOut = awaitsHeartbeat(node, arrivedNanos) || awaitsHeartbeat(leader(), arrivedNanos);
+        return servingSinceNanos(node) <= arrivedNanos && calmNanos >= aftermathNanos() && !hadFullDisk && !mayTimeOut
                 ? null
                 : excuse(node, arrivedNanos);
+    }
+
+    /** Whether a fault of this member had just ended. Until the next heartbeat, a follower's timer may still expire. */
+    private boolean awaitsHeartbeat(int node, long nanos) {
+        long healthyNanos = node == 0 ? 0 : world.disturbances().healthyNanos(node);
+        return healthyNanos > 0
+                && world.now() - healthyNanos
+                        > nanos - 2 * world.scenario().limits().heartbeatNanos();
     }
 
     /** Whether all members have had to serve since this time. */
