@@ -67,7 +67,7 @@
         <leveldbjni.version>1.8</leveldbjni.version>
         <jackson.version>2.23.1</jackson.version>
         <netty.version>4.2.22.Final</netty.version>
-        <!-- 1.86 needs a class that Netty 4.1 lacks, and so do the releases of 4.2 that frameworks still pin. -->
+        <!-- 1.86 needs a class that Netty 4.1 and 4.2.13 lack, and applications may pin those. -->
         <grpc.version>1.85.1</grpc.version>
         <protobuf.version>4.37.1</protobuf.version>
         <!-- Generated code refuses a library older than its generator, and an application may pin gRPC's Protobuf 3. -->
