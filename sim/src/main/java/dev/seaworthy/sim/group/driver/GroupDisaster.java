@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -48,7 +49,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
 
     private final HostCluster cluster;
     private final World world;
-    private final ConvergenceOracle convergence;
     private final GroupOperator mover;
     private final StepRunner steps;
     private final DrawSequence draws;
@@ -77,7 +77,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
         this.steps = steps;
         this.draws = draws;
         world = cluster.world;
-        convergence = new ConvergenceOracle(world, cluster);
         operator = new RecoveryOperator(cluster, survivors, this);
         oracle = new DisasterOracle(cluster);
         limits = new RecoveryLimitsOracle(world);
@@ -165,8 +164,10 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
             originals.add(cluster.groups.get(groupId));
         }
         mover.move(originals.get(0).id, via, draws.percent(75) ? idsOf(survivors) : someSurvivors());
+        ConvergenceOracle convergence = new ConvergenceOracle(world, cluster);
         until(
                 "NOT_AT_REST",
+                convergence::snapshotNanos,
                 () -> cluster.clients.isIdle() && convergence.firstDefect().isEmpty(),
                 () -> {});
     }
@@ -461,8 +462,12 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
     }
 
     private void until(String failure, BooleanSupplier goal, Runnable attempt) {
+        until(failure, () -> 0, goal, attempt);
+    }
+
+    private void until(String failure, LongSupplier extraNanos, BooleanSupplier goal, Runnable attempt) {
         for (int timeouts = 0; !goal.getAsBoolean(); timeouts++) {
-            if (timeouts >= ATTEMPTS_MAX * RETRY_TIMEOUTS + convergence.snapshotNanos() / world.timeoutNanos()) {
+            if (timeouts >= ATTEMPTS_MAX * RETRY_TIMEOUTS + extraNanos.getAsLong() / world.timeoutNanos()) {
                 oracle.report(failure, "a step of the operator has failed ", ATTEMPTS_MAX, " times");
             } else if (timeouts % RETRY_TIMEOUTS == 0) {
                 attempt.run();
