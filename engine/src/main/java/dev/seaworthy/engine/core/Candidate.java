@@ -5,8 +5,9 @@ package dev.seaworthy.engine.core;
  *
  * @param tally the answers; the candidate's own vote is added only once it is durable
  * @param voteIo the {@code ioSeq} of the write that makes the candidate's own vote durable
+ * @param isTransfer whether the previous leader has asked for this election
  */
-record Candidate(VoteTally tally, long voteIo) implements Role {
+record Candidate(VoteTally tally, long voteIo, boolean isTransfer) implements Role {
     @Override
     public RoleName roleName() {
         return RoleName.CANDIDATE;
@@ -16,6 +17,6 @@ record Candidate(VoteTally tally, long voteIo) implements Role {
     public void encode(StateWriter out) {
         out.writeLong(roleName().code());
         tally.encode(out);
-        out.writeLong(voteIo);
+        out.writeLong(voteIo).writeBoolean(isTransfer);
     }
 }

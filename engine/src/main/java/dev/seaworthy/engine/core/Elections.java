@@ -256,7 +256,10 @@ final class Elections {
                 transitions.becomeLeader(Reason.ELECTION_WON);
                 replication.openTerm();
             }
-            case LOST -> transitions.becomeFollower(null, Reason.ELECTION_LOST);
+            case LOST -> {
+                policy.onElectionLost(candidacy);
+                transitions.becomeFollower(null, Reason.ELECTION_LOST);
+            }
             case PENDING -> {}
         }
     }

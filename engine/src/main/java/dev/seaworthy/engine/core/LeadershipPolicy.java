@@ -81,6 +81,16 @@ final class LeadershipPolicy {
         transitions.leaveSlowLeader();
     }
 
+    /**
+     * A leader resumes when its successor syncs its vote too slowly, and the successor's log then falls behind. Only
+     * that leader has a backoff for it, but the election that follows may choose another.
+     */
+    void onElectionLost(Candidate candidacy) {
+        if (candidacy.isTransfer() && state.isSlow(state.durability.syncLatency.lastNanos())) {
+            rememberSlowDisk();
+        }
+    }
+
     void onTimer(Leader leader) {
         if (leader.transfer() != null && state.nowNanos >= leader.transfer().deadlineNanos()) {
             state.probes.hit(ReplicaProbe.TRANSFER_TIMED_OUT);

@@ -25,7 +25,7 @@ sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
             return new PreCandidate(VoteTally.decode(in));
         }
         if (code == RoleName.CANDIDATE.code()) {
-            return new Candidate(VoteTally.decode(in), in.readLong());
+            return new Candidate(VoteTally.decode(in), in.readLong(), in.readBoolean());
         }
         if (code == RoleName.LEADER.code()) {
             return Leader.decode(in);

@@ -107,7 +107,7 @@ final class Transitions {
     void becomeCandidate(Reason reason) {
         assert state.role instanceof PreCandidate || reason == Reason.TRANSFER : "campaigns begin with a PreVote";
         long voteIo = saveHardState(state.hardState.inTerm(state.term() + 1).votingFor(state.self()));
-        become(new Candidate(new VoteTally(), voteIo), reason);
+        become(new Candidate(new VoteTally(), voteIo, reason == Reason.TRANSFER), reason);
         resetElectionDeadline();
     }
 

@@ -67,13 +67,13 @@ class InvariantsTest {
     void candidateHasVotedForItself() {
         assertFound(
                 "runs for leader in term 2 without its own vote",
-                state -> state.role = new Candidate(new VoteTally(), 1));
+                state -> state.role = new Candidate(new VoteTally(), 1, false));
     }
 
     @Test
     void recoveringReplicaIsNeverACandidate() {
         assertFound("runs for leader while recovering", state -> {
-            state.role = new Candidate(new VoteTally(), 1);
+            state.role = new Candidate(new VoteTally(), 1, false);
             state.hardState = new HardState(2, member(1), 1, true);
         });
     }

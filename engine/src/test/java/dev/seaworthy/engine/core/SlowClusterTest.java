@@ -219,6 +219,26 @@ class SlowClusterTest {
         assertEquals(Fitness.FIT, events.fitness(leader.now + 16 * MAX));
     }
 
+    /** The next leader may be a third member, which knows nothing of the failed transfer. */
+    @Test
+    void successorThatLosesItsElectionAfterASlowSyncReportsItselfAsImpaired() {
+        assertEquals(Fitness.IMPAIRED, fitnessAfterLostTransfer(2 * MAX));
+        assertEquals(Fitness.FIT, fitnessAfterLostTransfer(1));
+    }
+
+    private static Fitness fitnessAfterLostTransfer(long syncNanos) {
+        CoreHarness node = CoreHarness.restored(1, 3, HardState.INITIAL.inTerm(1));
+        node.receive(new Message.AppendEntries(member(2), member(1), 1, EntryId.ZERO, 0, 0, -1, Entries.NONE));
+        node.receive(new Message.TimeoutNow(member(2), member(1), 1, EntryId.ZERO));
+        node.pass(syncNanos);
+        node.persistAll();
+        node = node.fork();
+        node.receive(new Message.RequestVoteReply(member(2), member(1), 2, false));
+        node.receive(new Message.RequestVoteReply(member(3), member(1), 2, false));
+        assertEquals(RoleName.FOLLOWER, node.core.role());
+        return new LeadershipEvents(node.core).fitness(node.now + 15 * MAX);
+    }
+
     @Test
     void leaderHandsOverOnceItsDiskHasLaggedBehindFastVotersForLong() {
         CoreHarness leader = CoreHarness.leader(3);
