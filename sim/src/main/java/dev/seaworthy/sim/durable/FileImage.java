@@ -18,6 +18,7 @@ public final class FileImage {
     public static final FileImage EMPTY = new FileImage(new TreeMap<>());
 
     private static final int READ_ATTEMPTS_MAX = 10;
+    private static final int PASSES_MAX = 100;
 
     /** SQLite's index of its write-ahead log, which it rebuilds after a crash. */
     private static final String SHARED_MEMORY_SUFFIX = "-shm";
@@ -28,8 +29,24 @@ public final class FileImage {
         this.files = files;
     }
 
-    /** Reads a directory. Tries again if a background thread of the database deletes a file meanwhile. */
+    /**
+     * Reads a directory as it was at one moment, which is what a kill leaves. A database may compact on a thread of its
+     * own, so the directory is read until two passes agree. If the files never rest, the last pass counts.
+     */
     public static FileImage read(Path directory) {
+        FileImage image = readOnce(directory);
+        for (int pass = 1; pass < PASSES_MAX; pass++) {
+            FileImage previous = image;
+            image = readOnce(directory);
+            if (image.differences(previous).isEmpty()) {
+                break;
+            }
+        }
+        return image;
+    }
+
+    /** Tries again if the database deletes a file meanwhile. */
+    private static FileImage readOnce(Path directory) {
         for (int attempt = 1; ; attempt++) {
             try {
                 TreeMap<String, byte[]> files = new TreeMap<>();
