@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.shrink;
 
+import dev.seaworthy.sim.Violation;
+
 /**
  * Thrown when a failed run does not fail the same way when repeated, so that something outside the scenario influences
  * it.
@@ -14,6 +16,17 @@ public final class UnrepeatableException extends IllegalStateException {
 
     /** Creates the exception for the run of this seed. */
     public UnrepeatableException(long seed) {
-        super("seed " + seed + " failed and, run again, did not, or in another way: " + CAUSES);
+        super(message(seed));
+    }
+
+    /** Creates the exception with the violation of the first run, which no replay can show. */
+    public UnrepeatableException(long seed, Violation first) {
+        super(
+                message(seed) + ". The first run violated " + first.property() + ": " + first.story(),
+                first.violated().thrown() == null ? null : first.violated().thrown().original());
+    }
+
+    private static String message(long seed) {
+        return "seed " + seed + " failed and, run again, did not, or in another way: " + CAUSES;
     }
 }

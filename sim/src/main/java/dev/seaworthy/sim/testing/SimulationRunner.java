@@ -176,7 +176,7 @@ public final class SimulationRunner {
                                 "\n",
                                 Stacks.lines(
                                         finding.violation().violated().thrown().original())))
-                : trace(scenario, 0).orElseThrow(() -> new UnrepeatableException(finding.seed()));
+                : trace(scenario, 0).orElseThrow(() -> new UnrepeatableException(finding.seed(), finding.violation()));
     }
 
     private static Failure withoutRun(Scenario scenario, Violation violation, String story) {

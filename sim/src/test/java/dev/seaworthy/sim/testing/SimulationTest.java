@@ -155,6 +155,7 @@ class SimulationTest {
             }
         });
         assertTrue(thrown.getMessage().startsWith("seed " + seed[0] + " failed and, run again, did not"));
+        assertTrue(thrown.getMessage().contains("The first run violated "), thrown::getMessage);
     }
 
     @Test
