@@ -80,9 +80,9 @@ class ServiceHttpTest {
                     "[".repeat(100_000))) {
                 assertBegins("400 {'error':'InvalidInput'", post(url + "divide", body));
             }
-            for (int megabytes : List.of(2, 4)) {
-                assertBegins(
-                        "413 {'error':'TooLarge'", post(url + "loansOf", "['" + "x".repeat(megabytes << 20) + "']"));
+            // Each size meets another limit: that of a request, of a gRPC message, and of a body.
+            for (int kib : List.of(1_600, 2_048, 4_096)) {
+                assertBegins("413 {'error':'TooLarge'", post(url + "loansOf", "['" + "x".repeat(kib << 10) + "']"));
             }
             for (String method : List.of("remind", "other", "$receive", "$channels", "$fillIndex")) {
                 assertBegins("404 {'error':'NotFound'", post(url + method, "[1]"));

@@ -25,6 +25,9 @@ public record JsonAnswer(Kind kind, String error, String content) {
     private static final Pattern TOO_OLD =
             Pattern.compile("\"the request (has the unknown (query|command) \\$|must be an array of a method).*");
 
+    /** The words with which a member, a client and a host refuse a request for its size. */
+    private static final Pattern TOO_LARGE = Pattern.compile("too large|larger than|a request has at most");
+
     /** Only {@link #OK} has had an effect, and {@link #UNKNOWN} may have. */
     public enum Kind {
         OK("", 200),
@@ -105,7 +108,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
                 case UNKNOWN -> Kind.UNKNOWN;
                 case UNAVAILABLE -> Kind.UNAVAILABLE;
                 case REFUSED ->
-                    message.matches("(?s).*(too large|larger than).*")
+                    TOO_LARGE.matcher(message).find()
                             ? Kind.TOO_LARGE
                             : message.matches("(?s).*group \\d+ (does not exist|(was|has been) deleted).*")
                                     ? Kind.NOT_FOUND
