@@ -131,6 +131,9 @@ public final class ClocklessCore {
         state.durability.syncLatency.abandon();
         if (state.role instanceof Leader leader) {
             leader.commitLatency.abandon();
+        } else if (state.role instanceof Candidate candidate) {
+            // The cause of an election affects only the backoff.
+            state.role = new Candidate(candidate.tally(), candidate.voteIo(), /* isTransfer= */ false);
         }
         state.electionDeadlineNanos = Long.MAX_VALUE;
         return core.encode();
