@@ -161,7 +161,8 @@ public final class SnapshotFormat {
     public static StoreException damaged(String name, String whatIsWrong) {
         return new StoreException("snapshot " + name + " is damaged: " + whatIsWrong
                 + ". Entries that only it held may be lost: keep a copy of the data directory, remove the member from"
-                + " the cluster, and let it join again as a new one");
+                + " the cluster, and let it join again as a new one. On a host, move the group to another host"
+                + " instead");
     }
 
     private static SnapshotMeta decode(String name, byte[] manifest) {
