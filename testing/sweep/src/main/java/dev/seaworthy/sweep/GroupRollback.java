@@ -48,8 +48,8 @@ final class GroupRollback implements Trial {
     private SweptCluster start(SimFileSystem files) {
         SweptCluster cluster = history.startOthers(others, files);
         cluster.start(1, Layouts.dataOf(files));
-        if (history.machines().size() == 1 && files.faults().plans(Faults.Kind.WRONG_WRITE)) {
-            // As in MemberLife: a routine snapshot is not read back, and a sole host has no other copy.
+        if (files.faults().plans(Faults.Kind.WRONG_WRITE)) {
+            // As in MemberLife: a routine snapshot is not read back, and a group may have no majority without host 1.
             files.faults().suspend(cluster::settle);
         } else {
             cluster.settle();
