@@ -97,14 +97,17 @@ class SweepCommandsTest {
                 CampaignJson.of(read, seed -> "seed " + seed).findValuesAsText("replay"));
     }
 
-    /** Each once failed: the first three for bugs of the product, the others as false alarms. */
+    /** Each once failed: the first five for bugs of the product, the others as false alarms. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "migration:119:power-failure:285",
                 "host-repair:5:wrong-write:7",
                 "member-repair:1240163:no-descriptor:677",
+                "joint-repair:1266002:io-error:1821",
+                "table-repair:1266037:kill:561",
                 "group-restore:57:wrong-write:0",
+                "group-restore:1264025:wrong-write:0",
                 "member-repair:1503",
                 "member-repair:3129",
                 "host-repair:29500834",

@@ -107,6 +107,11 @@ public record MemberRecovery(
     /** Makes the new data, and returns what it holds. The node is still what it was. */
     private CompositeStateMachine prepare(StoppedMember old, DataReplacement replacement, Optional<ConfigFile> config)
             throws IOException {
+        if (Files.exists(replacement.made())) {
+            // An earlier recovery may not have synced its last rename. If a power failure undid that, the node would
+            // need the two directories that are about to be moved away.
+            Directories.sync(data);
+        }
         // A recovery that was interrupted before its first move has left the directory empty.
         Path kept = replacement.kept();
         requireNew(kept, Files.exists(kept) && !(Files.isDirectory(kept) && Directories.isEmpty(kept)));
