@@ -79,6 +79,7 @@ class CaseFloorsTest {
             case QUOTA_ENFORCED, REJECTION_IS_TRUE, ACCESS_GRANTED_RIGHTLY -> 100;
             case RESTART_KEEPS_QUORUM -> 55;
             case MOVE_ENDS -> 5;
+            case HOSTS_ARE_BALANCED -> 75;
             case SPACE_CAN_BE_FREED -> 40;
             case MEMBER_CATCHES_UP -> 55;
             case OUTCOME_IS_REPORTED -> 100;

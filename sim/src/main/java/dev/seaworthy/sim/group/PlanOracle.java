@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.EventEmitter;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.scenario.HostStep;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.Variation;
@@ -155,7 +156,7 @@ public final class PlanOracle {
 
     /** After a rebalancing, no single exchange may spread a group further, or even out two hosts in its zones. */
     public void checkBalanced() {
-        if (isOverridden) {
+        if (!cluster.world.judges(Check.HOSTS_ARE_BALANCED, isOverridden ? "the operator has moved a group" : null)) {
             return;
         }
         List<Member> hosts =

@@ -34,6 +34,8 @@ public enum Check {
     RESTART_KEEPS_QUORUM,
     /** A group moves in time. A case is one periodic check of one move. */
     MOVE_ENDS,
+    /** No further move would improve the placement. A case is one rebalancing that has ended. */
+    HOSTS_ARE_BALANCED,
     /** The remedies for full disks work. A case is one call of the operator. */
     SPACE_CAN_BE_FREED,
     /** A healthy member begins to serve in time. A case is one periodic check of one member. */
