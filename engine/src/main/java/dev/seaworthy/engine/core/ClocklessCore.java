@@ -100,7 +100,8 @@ public final class ClocklessCore {
     public long renumberWrites() {
         long base = state.durability.renumber();
         if (state.role instanceof Candidate candidate) {
-            state.role = new Candidate(candidate.tally(), Math.max(0, candidate.voteIo() - base), candidate.isTransfer());
+            state.role =
+                    new Candidate(candidate.tally(), Math.max(0, candidate.voteIo() - base), candidate.isTransfer());
         }
         state.heldSnapshots.replaceAll(
                 held -> new RetainedSnapshot(held.snapshot(), Math.max(0, held.afterIo() - base)));

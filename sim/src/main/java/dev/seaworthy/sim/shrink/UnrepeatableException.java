@@ -23,7 +23,9 @@ public final class UnrepeatableException extends IllegalStateException {
     public UnrepeatableException(long seed, Violation first) {
         super(
                 message(seed) + ". The first run violated " + first.property() + ": " + first.story(),
-                first.violated().thrown() == null ? null : first.violated().thrown().original());
+                first.violated().thrown() == null
+                        ? null
+                        : first.violated().thrown().original());
     }
 
     private static String message(long seed) {
