@@ -13,6 +13,7 @@ import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
 import dev.seaworthy.storage.rotation.RotatingStore;
+import dev.seaworthy.storage.snapshot.DamagedSnapshotException;
 import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import dev.seaworthy.storage.snapshot.SnapshotReader;
 import java.nio.file.Files;
@@ -109,6 +110,8 @@ public final class Inspector {
                 new SnapshotReader(blobs, meta).verify();
             }
             return new Inspection.Snapshot(name, meta, null);
+        } catch (DamagedSnapshotException e) {
+            return new Inspection.Snapshot(name, meta, e.finding());
         } catch (StoreException e) {
             return new Inspection.Snapshot(name, meta, e.getMessage());
         }

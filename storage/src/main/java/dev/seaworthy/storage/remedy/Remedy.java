@@ -163,7 +163,7 @@ public sealed interface Remedy {
 
         @Override
         public String text() {
-            return "If the other replicas are intact, start this host, and run "
+            return "If the other replicas are an intact majority, start this host, and run "
                     + quoted(commands().get(0));
         }
     }

@@ -159,10 +159,7 @@ public final class SnapshotFormat {
 
     /** The exception for a snapshot that cannot be trusted. */
     public static StoreException damaged(String name, String whatIsWrong) {
-        return new StoreException("snapshot " + name + " is damaged: " + whatIsWrong
-                + ". Entries that only it held may be lost: keep a copy of the data directory, remove the member from"
-                + " the cluster, and let it join again as a new one. On a host, move the group to another host"
-                + " instead");
+        return new DamagedSnapshotException("snapshot " + name + " is damaged: " + whatIsWrong);
     }
 
     private static SnapshotMeta decode(String name, byte[] manifest) {
