@@ -82,7 +82,8 @@ class RealRepairTest {
     void backupOfADamagedHostHasWhatIsIntact(long seed) throws IOException {
         Random random = new Random(Digest.mix(seed));
         Path data = home.resolve("data");
-        Map<Long, Integer> written = HostHistory.write(List.of(data), /* isDurable= */ false, random);
+        Map<Long, Integer> written =
+                HostHistory.write(List.of(data), /* isDurable= */ false, random).written();
         Damage damage = new Damage(data, 1 + random.nextInt(2), random);
         adviceFor(data);
 

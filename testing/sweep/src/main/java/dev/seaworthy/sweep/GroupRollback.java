@@ -14,7 +14,6 @@ import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The operator saves running groups, which then take further writes, and replaces them by that backup. */
 final class GroupRollback implements Trial {
@@ -48,12 +49,11 @@ final class GroupRollback implements Trial {
     private SweptCluster start(SimFileSystem files) {
         SweptCluster cluster = history.startOthers(others, files);
         cluster.start(1, Layouts.dataOf(files));
-        if (files.faults().plans(Faults.Kind.WRONG_WRITE)) {
-            // As in MemberLife: a routine snapshot is not read back, and a group may have no majority without host 1.
-            files.faults().suspend(cluster::settle);
-        } else {
-            cluster.settle();
-        }
+        // A routine snapshot is not read back. A wrong one halts its replica, which only a majority can do without.
+        Set<Character> spared = history.groups().dependOnFirstHost().stream()
+                .map(SweptCluster::seriesOf)
+                .collect(Collectors.toSet());
+        files.faults().spareSnapshots(spared, cluster::settle);
         return cluster;
     }
 
@@ -115,7 +115,7 @@ final class GroupRollback implements Trial {
                         .fromHosts(hosts, backup.resolveSibling("none")),
                 () -> recover.run(Optional.of(1L), hosts),
                 () -> recover.run(Optional.of(UNKNOWN_ID), hosts)));
-        assertEquals(history.written().get(1L) + 2, cluster.write(1));
+        assertEquals(history.groups().written().get(1L) + 2, cluster.write(1));
     }
 
     @Override
@@ -127,7 +127,7 @@ final class GroupRollback implements Trial {
                         BackupFiles.verify(Layouts.homeOf(files).resolve("backup"), operator),
                         cluster.endpoints(),
                         operator)));
-        cluster.checkServes(history.written());
+        cluster.checkServes(history.groups().written());
         cluster.stop();
     }
 }

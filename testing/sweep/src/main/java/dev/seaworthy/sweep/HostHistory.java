@@ -10,15 +10,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/**
- * The disks of a stopped cluster of one or three hosts. Host 1 has a replica of every group.
- *
- * @param written how many values each group has
- */
-record HostHistory(boolean isDurable, List<SimFileSystem> machines, Map<Long, Integer> written) {
+/** The disks of a stopped cluster of one or three hosts. Host 1 has a replica of every group. */
+record HostHistory(boolean isDurable, List<SimFileSystem> machines, Groups groups) {
+    /**
+     * @param written how many values each group has
+     * @param replicas how many replicas each group has
+     */
+    record Groups(Map<Long, Integer> written, Map<Long, Integer> replicas) {
+        /** The groups that have no majority without their replica on host 1. */
+        Set<Long> dependOnFirstHost() {
+            return replicas.keySet().stream().filter(it -> replicas.get(it) < 3).collect(Collectors.toSet());
+        }
+    }
+
     static HostHistory build(Random random) throws IOException {
         List<SimFileSystem> machines = new ArrayList<>();
         for (int count = random.nextBoolean() ? 1 : 3; machines.size() < count; ) {
@@ -32,19 +41,19 @@ record HostHistory(boolean isDurable, List<SimFileSystem> machines, Map<Long, In
     }
 
     /** Works on any file system. */
-    static Map<Long, Integer> write(List<Path> directories, boolean isDurable, Random random) {
+    static Groups write(List<Path> directories, boolean isDurable, Random random) {
         SweptCluster cluster = new SweptCluster(isDurable, new Faults());
         for (int node = 1; node <= directories.size(); node++) {
             format(directories.get(node - 1), node, directories.size(), random);
             cluster.start(node, directories.get(node - 1));
         }
         Map<Long, Integer> written = new TreeMap<>();
+        Map<Long, Integer> replicas = new TreeMap<>();
         for (long newest = 1; newest <= 3; newest++) {
+            replicas.put(newest, 1 + random.nextInt(directories.size()));
             cluster.create(
                     newest,
-                    LongStream.rangeClosed(1, 1L + random.nextInt(directories.size()))
-                            .boxed()
-                            .toList());
+                    LongStream.rangeClosed(1, replicas.get(newest)).boxed().toList());
             written.put(newest, cluster.write(newest));
             for (int left = random.nextInt(25); left > 0; left--) {
                 long groupId = 1L + random.nextInt(written.size());
@@ -58,7 +67,7 @@ record HostHistory(boolean isDurable, List<SimFileSystem> machines, Map<Long, In
             cluster.settle();
         }
         cluster.stop();
-        return written;
+        return new Groups(written, replicas);
     }
 
     /** Segments, or the single database of earlier releases, for a quarter of the hosts each. */

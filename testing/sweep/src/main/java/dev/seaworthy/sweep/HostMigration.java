@@ -17,7 +17,8 @@ record HostMigration(Map<Long, Integer> written) implements Trial {
     static Trial.Setup setUp(Random random) throws IOException {
         SimFileSystem files = Layouts.newMachine();
         Path data = Layouts.dataOf(files);
-        HostMigration trial = new HostMigration(HostHistory.write(List.of(data), /* isDurable= */ false, random));
+        HostMigration trial = new HostMigration(
+                HostHistory.write(List.of(data), /* isDurable= */ false, random).written());
         String layout = Layouts.vary(files, random);
         Layouts.giveToNode(data);
         return new Trial.Setup("one host" + layout, files.synced(), _ -> trial);

@@ -251,7 +251,7 @@ final class HostRepair implements Trial {
     @Override
     public void check(SimFileSystem files) {
         SweptCluster cluster = startAll(files);
-        history.written().forEach((groupId, written) -> {
+        history.groups().written().forEach((groupId, written) -> {
             // A replica that was never repaired cannot know of a wrong bit that its database does not report.
             boolean isUnchanged = !isEvacuated
                     && Optional.ofNullable(cluster.host(1).host.status(groupId).placement())

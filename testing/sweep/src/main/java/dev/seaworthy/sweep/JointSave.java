@@ -28,8 +28,9 @@ record JointSave(Map<Long, Integer> written, List<Long> shared, Damage damage, O
         implements Trial {
     static Trial.Setup setUp(Random random) throws IOException {
         SimFileSystem files = Layouts.newMachine();
-        Map<Long, Integer> written =
-                HostHistory.write(List.of(Layouts.dataOf(files), secondOf(files)), /* isDurable= */ false, random);
+        Map<Long, Integer> written = HostHistory.write(
+                        List.of(Layouts.dataOf(files), secondOf(files)), /* isDurable= */ false, random)
+                .written();
         Damage damage = new Damage(Layouts.dataOf(files), 1, random);
         try (Salvage second = Salvage.ofStopped(secondOf(files))) {
             List<Long> shared = second.groupIds();

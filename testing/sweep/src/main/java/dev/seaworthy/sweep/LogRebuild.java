@@ -18,7 +18,8 @@ record LogRebuild(Map<Long, Integer> written) implements Trial {
     static Trial.Setup setUp(Random random) throws IOException {
         SimFileSystem files = Layouts.newMachine();
         Path data = Layouts.dataOf(files);
-        LogRebuild trial = new LogRebuild(HostHistory.write(List.of(data), /* isDurable= */ false, random));
+        LogRebuild trial = new LogRebuild(
+                HostHistory.write(List.of(data), /* isDurable= */ false, random).written());
         String layout = Layouts.move(files, HostLogRebuild.logOf(data), random.nextInt(3));
         HostLogRebuild.request(data);
         return new Trial.Setup("one host" + layout, files.synced(), _ -> trial);

@@ -147,15 +147,28 @@ final class SweptCluster {
     /** What a group serves; empty if it has no leader. */
     Optional<String> valuesOf(long groupId) {
         runUntil(2 * TIMEOUT_NANOS, () -> leaderOf(groupId).isPresent());
-        return leaderOf(groupId)
-                .map(it -> new String(
-                        assertDoesNotThrow(() -> it.machines.get(groupId).query(null)), ISO_8859_1));
+        return leaderOf(groupId).map(it -> valuesOn(it, groupId));
     }
 
-    /** Each group serves exactly so many values of its series. */
+    private static String valuesOn(SweptHost host, long groupId) {
+        return new String(assertDoesNotThrow(() -> host.machines.get(groupId).query(null)), ISO_8859_1);
+    }
+
+    /** Each group serves exactly so many values of its series, and so does each follower that has caught up. */
     void checkServes(Map<Long, Integer> counts) {
-        counts.forEach((groupId, count) ->
-                assertEquals(Optional.of(Values.upTo(seriesOf(groupId), count)), valuesOf(groupId)));
+        counts.forEach(this::checkGroup);
+    }
+
+    private void checkGroup(long groupId, int count) {
+        String expected = Values.upTo(seriesOf(groupId), count);
+        assertEquals(Optional.of(expected), valuesOf(groupId));
+        long applied = leaderOf(groupId).orElseThrow().host.status(groupId).appliedIndex();
+        for (SweptHost other : running()) {
+            GroupStatus status = other.host.status(groupId);
+            if (status.replica() != null && status.appliedIndex() == applied) {
+                assertEquals(expected, valuesOn(other, groupId));
+            }
+        }
     }
 
     /** Commits the next value of a group's series, and returns its number. */

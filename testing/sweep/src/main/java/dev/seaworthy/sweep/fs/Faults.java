@@ -1,10 +1,12 @@
 package dev.seaworthy.sweep.fs;
 
+import dev.seaworthy.storage.files.Layout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -15,7 +17,7 @@ public final class Faults {
     /** Begins the data that {@link Kind#WRONG_WRITE} changes. */
     public static final String MARKER = "<<";
 
-    private static final Pattern MARKED = Pattern.compile(MARKER + "[a-z][0-9]+>");
+    private static final Pattern MARKED = Pattern.compile(MARKER + "([a-z])[0-9]+>");
 
     enum Call {
         OPEN,
@@ -58,6 +60,7 @@ public final class Faults {
     private Kind kind;
     private int callsLeft;
     private Throwable struck;
+    private Set<Character> sparedSeries = Set.of();
 
     /** Plans a fault, after so many of the calls that it can strike. */
     public void plan(Kind planned, int calls) {
@@ -75,6 +78,16 @@ public final class Faults {
         }
     }
 
+    /** Runs a step in which {@link Kind#WRONG_WRITE} does not change a snapshot with data of these series. */
+    public void spareSnapshots(Set<Character> series, Runnable step) {
+        sparedSeries = series;
+        try {
+            step.run();
+        } finally {
+            sparedSeries = Set.of();
+        }
+    }
+
     public int callsLeft() {
         return callsLeft;
     }
@@ -82,10 +95,6 @@ public final class Faults {
     /** Where the fault has struck. */
     public Optional<Throwable> struck() {
         return Optional.ofNullable(struck);
-    }
-
-    public boolean plans(Kind wanted) {
-        return struck == null && kind == wanted;
     }
 
     public boolean has(Kind wanted) {
@@ -124,7 +133,13 @@ public final class Faults {
     void mayCorrupt(byte[] bytes, Path path, Consumer<ByteBuffer> readOld) {
         if (kind == Kind.WRONG_WRITE && !path.toString().endsWith(".sst")) {
             Matcher data = MARKED.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
-            int end = data.results().mapToInt(MatchResult::end).max().orElse(0);
+            boolean isSnapshot = path.getParent().endsWith(Layout.SNAPSHOTS);
+            int end = data.results()
+                    .filter(it ->
+                            !(isSnapshot && sparedSeries.contains(it.group(1).charAt(0))))
+                    .mapToInt(MatchResult::end)
+                    .max()
+                    .orElse(0);
             ByteBuffer old = ByteBuffer.allocate(end);
             readOld.accept(old);
             if (end > 0 && old.get(end - 2) != bytes[end - 2] && isDue(Call.WRITE, path)) {
