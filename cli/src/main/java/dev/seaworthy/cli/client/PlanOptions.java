@@ -10,6 +10,7 @@ import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.PlanRequest;
 import dev.seaworthy.etcd.groups.PlanResponse;
+import dev.seaworthy.server.group.PlanCalls;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import java.io.PrintWriter;
@@ -24,7 +25,6 @@ final class PlanOptions {
     static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final int MOVES_MAX = 1_000;
     private static final String ROW = "%6s  %8s  %8s%n";
 
     @Option(names = "--dry-run", description = "Print the plan and its first 1,000 moves, and change nothing.")
@@ -48,8 +48,8 @@ final class PlanOptions {
 
     /** Returns the exit code. */
     int run(PlanRequest.Builder goal, ClientOptions options) {
-        if (movesMax != null && (movesMax < 1 || movesMax > MOVES_MAX)) {
-            throw new BadInputException("--moves must be from 1 to " + MOVES_MAX + ", not " + movesMax);
+        if (movesMax != null && (movesMax < 1 || movesMax > PlanCalls.MOVES_MAX)) {
+            throw new BadInputException("--moves must be from 1 to " + PlanCalls.MOVES_MAX + ", not " + movesMax);
         }
         PlanRequest request = goal.setMovesMax(movesMax == null ? 0 : movesMax)
                 .setDryRun(isDryRun)

@@ -23,7 +23,9 @@ public final class PlanCalls {
     /** How many groups move at a time, unless a request says otherwise. */
     public static final int MOVES_DEFAULT = 32;
 
-    private static final int MOVES_MAX = 1_000;
+    /** The most groups that a request can move at a time. */
+    public static final int MOVES_MAX = 1_000;
+
     private static final int NAMED_GROUPS_MAX = 10;
 
     /** What a plan is for. */
