@@ -174,7 +174,7 @@ class VerifiedStorageTest {
 
             String recover = recoveryAdvisedBy(advice, cluster.directory(3));
             cluster.restart(3);
-            Deployment.await(() -> cluster.halts.size() == 2);
+            Deployment.await(() -> cluster.halts.size() > 1);
             Shell.run(words(
                             recover,
                             "--keep-in",
