@@ -7,11 +7,10 @@ public final class DamagedSnapshotException extends StoreException {
     private static final long serialVersionUID = 1L;
 
     /** Unlike {@code storage inspect}, the command that this names reads the content of snapshots. */
-    private static final String ADVICE =
-            ". Entries that only it held may be lost, so keep a copy of the data directory."
-                    + " If the other replicas are a majority, remove the member from the cluster and let it join again as a"
-                    + " new one; on a host, move the group off it. Otherwise stop the node: `seaworthy storage verify` lists"
-                    + " what is intact in its directory, and how to recover it";
+    private static final String ADVICE = ". Entries that only it held may be lost, so keep a copy of the data"
+            + " directory. If the other replicas are a majority, remove the member from the cluster and let it join"
+            + " again as a new one; on a host, move the group off it. Otherwise stop the node:"
+            + " `seaworthy storage verify` lists what is intact in its directory, and how to recover it";
 
     private final String finding;
 
