@@ -97,7 +97,7 @@ class SweepCommandsTest {
                 CampaignJson.of(read, seed -> "seed " + seed).findValuesAsText("replay"));
     }
 
-    /** Each once failed: the first five for bugs of the product, the others as false alarms. */
+    /** Each once failed: the first six for bugs of the product, the others as false alarms. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -106,6 +106,7 @@ class SweepCommandsTest {
                 "member-repair:1240163:no-descriptor:677",
                 "joint-repair:1266002:io-error:1821",
                 "table-repair:1266037:kill:561",
+                "member-repair:32000767",
                 "group-restore:57:wrong-write:0",
                 "group-restore:1264025:wrong-write:0",
                 "member-repair:1503",

@@ -136,7 +136,8 @@ public record MemberRecovery(
     private CompositeStateMachine createData(StoppedMember old, Path made, StateDirectory scratch) throws IOException {
         StoppedMember.State found = old.read(machine, scratch);
         CompositeStateMachine state = found.machine();
-        if (InitialState.isUnused(state, found.last())) {
+        // Without a log, a database may turn out to have no command either.
+        if (found.last().index() == 0 || InitialState.isUnused(state, found.last())) {
             throw new RefusalException(
                     "cannot create a cluster from " + data + ": it has no entries", new Remedy.UseOtherCopy());
         }
