@@ -274,13 +274,19 @@ final class Elections {
             return peer == null ? Long.MIN_VALUE : peer.contactNanos();
         });
         long timeoutNanos = state.limits().electionTimeoutMaxNanos() * state.backoff.electionFactor();
-        if (leader.transfer() != null && leader.transfer().asked()) {
+        boolean hasOrderedElection =
+                leader.transfer() != null && leader.transfer().asked();
+        if (hasOrderedElection) {
             // The target is silent while it syncs its vote.
             timeoutNanos += state.quorumAllowanceNanos();
         }
         if (quorumContact <= state.nowNanos - timeoutNanos) {
             transitions.becomeFollower(null, Reason.QUORUM_LOST);
             transitions.resetElectionDeadline();
+            if (!hasOrderedElection) {
+                // No voter is known to be syncing a vote, and the others may be unable to win against this log.
+                state.electionDeadlineNanos -= state.syncAllowanceNanos();
+            }
         }
     }
 

@@ -65,6 +65,21 @@ class SlowClusterTest {
     }
 
     @Test
+    void leaderThatLosesItsQuorumDuringAStallWaitsForNoVoters() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        becomeCandidate(node);
+        node.persistAll();
+        node.receive(new Message.RequestVoteReply(member(2), member(1), 1, true));
+        node.now += 1000 * MAX;
+        node.persistAll();
+
+        node.timer();
+
+        assertEquals(RoleName.FOLLOWER, node.core.role());
+        assertTimeout(node, MIN, MAX);
+    }
+
+    @Test
     void electionTimeoutDoublesFromTheThirdTermUntilATermCommits() {
         CoreHarness node = CoreHarness.started(1, 3);
         for (long factor : new long[] {1, 1, 2, 4, 8}) {
