@@ -110,6 +110,7 @@ public final class LifeCycleOracle {
 
     @SuppressWarnings("ReferenceEquality") // the disk never modifies an array in place
     void onDiskChanged() {
+        noteUnreadRemovals();
         byte[] record = disk.keys.durableValue(SharedDisk.hostRecordKey());
         if (record != hostRecord) {
             hostRecord = record;
@@ -118,7 +119,19 @@ public final class LifeCycleOracle {
             before.stream().filter(replica -> !present.contains(replica)).forEach(this::onRemoved);
             present.stream().filter(replica -> !before.contains(replica)).forEach(this::onCreated);
         }
+    }
+
+    /** A removal counts from its write on. If the sync fails, it becomes durable only at the next start, or never. */
+    private void noteUnreadRemovals() {
+        boolean hasFailed = disk.keys.failedReads() > failedReads;
         failedReads = disk.keys.failedReads();
+        if (hasFailed || !removedUnread.isEmpty()) {
+            List<ReplicaId> kept = disk.owners(StoredReplica.REGISTRY);
+            if (hasFailed) {
+                present.forEach(replica -> removedUnread.add(replica.id));
+            }
+            kept.forEach(removedUnread::remove);
+        }
     }
 
     private void onCreated(StoredReplica replica) {
@@ -133,7 +146,7 @@ public final class LifeCycleOracle {
     private void onRemoved(StoredReplica replica) {
         onChange(replica.id.groupId(), () -> "removes " + MemberName.of(replica.id.member()));
         requireRetired(replica.id, "REMOVED_WHILE_PLACED", "removes");
-        if (replica.isUnreadable() || disk.keys.failedReads() > failedReads) {
+        if (replica.isUnreadable()) {
             removedUnread.add(replica.id);
         }
     }
