@@ -32,6 +32,9 @@ final class DatabaseScheduler {
     /** Where the scrub continues. */
     private byte[] scrubPosition = {};
 
+    /** The next backup begins only after this one, so that a batch waits for one beginning and not for a burst. */
+    private boolean isBeginningBackup;
+
     /** From the request for an installation until its end. */
     private boolean installing;
 
@@ -235,7 +238,7 @@ final class DatabaseScheduler {
         while (!wantedForMembers.isEmpty() && isBetweenBatches()) {
             beginCheckpoint(wantedForMembers.remove(), /* forBackup= */ false);
         }
-        while (!wantedCheckpoints.isEmpty() && isLevelWithReplica()) {
+        if (!wantedCheckpoints.isEmpty() && !isBeginningBackup && isLevelWithReplica()) {
             beginCheckpoint(wantedCheckpoints.remove(), /* forBackup= */ true);
         }
     }
@@ -278,13 +281,20 @@ final class DatabaseScheduler {
                 },
                 onFailure);
         listener.onBegin();
+        isBeginningBackup |= forBackup;
         writes.attempt(
                 "beginning a checkpoint",
                 () -> {
                     ports.files().allocate(directory, List.of());
                     return database.beginCheckpoint(directory, mayFillDisk);
                 },
-                write,
-                onFailure);
+                writer -> {
+                    isBeginningBackup &= !forBackup;
+                    write.accept(writer);
+                },
+                cause -> {
+                    isBeginningBackup &= !forBackup;
+                    onFailure.accept(cause);
+                });
     }
 }
