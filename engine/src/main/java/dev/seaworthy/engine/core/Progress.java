@@ -36,7 +36,7 @@ final class Progress {
     private long recoveryIndex;
     /** Messages with a higher read sequence have notified the member that it has recovered. */
     private long recoveryReadSequence = Long.MAX_VALUE;
-    /** Whether the newest round was answered by refusing an acknowledged entry, as after a rollback of the disk. */
+    /** Whether the newest round was answered from a log without an acknowledged entry, as after a rollback. */
     private boolean mayBeRolledBack;
 
     private long catchUpIndex;
@@ -198,7 +198,8 @@ final class Progress {
     /** To be called before {@link #onReply}. */
     void checkForRollback(Message.AppendEntriesReply reply) {
         if (reply.readSequence() > readSequence || reply.readSequence() == readSequence && reply.success()) {
-            mayBeRolledBack = !reply.success() && reply.index() <= matchIndex;
+            mayBeRolledBack = !reply.success()
+                    && (reply.index() <= matchIndex || reply.hint().index() < matchIndex);
         }
     }
 

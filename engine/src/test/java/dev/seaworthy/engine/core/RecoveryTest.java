@@ -115,6 +115,20 @@ class RecoveryTest {
     }
 
     @Test
+    void refusalOfALaterEntrySuggestsARollbackIfTheLogEndsBeforeAnAcknowledgedOne() {
+        for (long lastIndex : new long[] {20, 21}) {
+            Progress peer = new Progress(member(2), 28, 0);
+            peer.speaksAs(0, 27);
+            peer.onMatched(21);
+
+            peer.checkForRollback(new Message.AppendEntriesReply(
+                    member(2), member(1), 2, false, 27, new EntryId(2, lastIndex), 1, 0));
+
+            assertEquals(lastIndex == 21, peer.mayVote());
+        }
+    }
+
+    @Test
     void leaderProbesAndClearsInFlightMessagesAfterALoss() {
         Progress peer = new Progress(member(2), 6, 0);
         peer.speaksAs(0, 5);
