@@ -10,6 +10,7 @@ import dev.seaworthy.engine.host.ReplicaExtension;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -165,9 +166,12 @@ final class VersionNegotiator implements ReplicaExtension {
         if (!isNew()) {
             host.probe(EvaluationProbe.SWITCHED_AFTER_COMMANDS);
         }
+        List<Member> asked = host.core().configuration().members();
         host.replica().propose(prefix.add(new ApplicationCommand.EnableOutcomes(!isNew()).encode()), outcome -> {
             if (outcome instanceof ProposalOutcome.Committed
-                    && version > application.view().version()) {
+                    && version > application.view().version()
+                    // A member that has joined meanwhile is asked in the next round.
+                    && asked.containsAll(host.core().configuration().members())) {
                 upgradeTo(version);
             } else if (outcome instanceof ProposalOutcome.Refused && isCommandWaiting()) {
                 // The command must not wait for another round, which a member that has failed since would prolong.
