@@ -109,6 +109,7 @@ class SweepCommandsTest {
                 "member-repair:32000767",
                 "group-restore:57:wrong-write:0",
                 "group-restore:1264025:wrong-write:0",
+                "member-life:1300114:power-failure:365",
                 "member-repair:1503",
                 "member-repair:3129",
                 "host-repair:29500834",
