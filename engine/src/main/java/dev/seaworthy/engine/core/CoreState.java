@@ -190,17 +190,15 @@ final class CoreState {
 
     /**
      * §5.2: election timeouts are random so that elections seldom collide. A replica that is not a preferred leader
-     * waits longer, and so does one whose disk takes no entries, because it could accept none as leader. Without a
-     * leader, the timeout also allows for the sync of the voters.
+     * waits longer, and so does one whose disk takes no entries, because it could accept none as leader.
      */
     long drawElectionTimeoutNanos() {
         // Latency delays a leader's heartbeats but does not space them out, so its follower needs no backoff.
         long factor = role.leader() == null ? backoff.electionFactor() : 1;
         long shortest = limits().electionTimeoutMinNanos() * factor;
         long spread = limits().electionTimeoutMaxNanos() * factor - shortest;
-        long syncNanos = role.leader() == null ? syncAllowanceNanos() : 0;
         int waits = options.electionPriority() + (disk.refusal() == null ? 0 : 1);
-        return shortest * (1 + waits) + Long.remainderUnsigned(nextRandom(), spread) + syncNanos;
+        return shortest * (1 + waits) + Long.remainderUnsigned(nextRandom(), spread);
     }
 
     /** Sends a message in the current term, once that term and any vote cast in it are durable. */

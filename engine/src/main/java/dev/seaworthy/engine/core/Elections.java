@@ -282,11 +282,8 @@ final class Elections {
         }
         if (quorumContact <= state.nowNanos - timeoutNanos) {
             transitions.becomeFollower(null, Reason.QUORUM_LOST);
-            transitions.resetElectionDeadline();
-            if (!hasOrderedElection) {
-                // No voter is known to be syncing a vote, and the others may be unable to win against this log.
-                state.electionDeadlineNanos -= state.syncAllowanceNanos();
-            }
+            // Without an election, no voter is syncing a vote, and the others may be unable to win against this log.
+            transitions.resetElectionDeadline(hasOrderedElection ? state.syncAllowanceNanos() : 0);
         }
     }
 

@@ -127,8 +127,13 @@ final class Transitions {
         become(leader, reason);
     }
 
+    /** Begins an election timeout. Without a leader, it also allows for voters that are syncing their votes. */
     void resetElectionDeadline() {
-        long timeoutNanos = state.drawElectionTimeoutNanos();
+        resetElectionDeadline(state.role.leader() == null ? state.syncAllowanceNanos() : 0);
+    }
+
+    void resetElectionDeadline(long allowanceNanos) {
+        long timeoutNanos = state.drawElectionTimeoutNanos() + allowanceNanos;
         state.electionDeadlineNanos = state.nowNanos + timeoutNanos;
         if (state.role.leader() == null) {
             state.backoff.onTimeoutBegun(state.nowNanos, timeoutNanos, state.durability.syncLatency.lastNanos());

@@ -80,6 +80,23 @@ class SlowClusterTest {
     }
 
     @Test
+    void leaderThatLosesItsQuorumAfterOrderingAnElectionWaitsForTheVoters() {
+        CoreHarness leader = CoreHarness.leader(2);
+        leader.pass(2 * MAX);
+        leader.persistAll();
+        acknowledge(leader, 1);
+        leader.pass(1);
+        assertTrue(leader.core.onTransfer(leader.now, 2).isAccepted());
+
+        // The quorum's timeout ends just before that of the transfer.
+        leader.pass(7 * MAX - 1);
+        leader.timer();
+
+        assertEquals(RoleName.FOLLOWER, leader.core.role());
+        assertTimeout(leader, MIN + 2 * MAX, 3 * MAX);
+    }
+
+    @Test
     void electionTimeoutDoublesFromTheThirdTermUntilATermCommits() {
         CoreHarness node = CoreHarness.started(1, 3);
         for (long factor : new long[] {1, 1, 2, 4, 8}) {
