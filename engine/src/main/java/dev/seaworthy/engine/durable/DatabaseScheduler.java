@@ -236,10 +236,11 @@ final class DatabaseScheduler {
             install.run();
         }
         while (!wantedForMembers.isEmpty() && isBetweenBatches()) {
-            beginCheckpoint(wantedForMembers.remove(), /* forBackup= */ false);
+            beginCheckpoint(wantedForMembers.remove(), /* forBackup= */ false, () -> {});
         }
         if (!wantedCheckpoints.isEmpty() && !isBeginningBackup && isLevelWithReplica()) {
-            beginCheckpoint(wantedCheckpoints.remove(), /* forBackup= */ true);
+            isBeginningBackup = true;
+            beginCheckpoint(wantedCheckpoints.remove(), /* forBackup= */ true, () -> isBeginningBackup = false);
         }
     }
 
@@ -253,7 +254,8 @@ final class DatabaseScheduler {
                 && lastCommand() <= host.replica().appliedIndex();
     }
 
-    private void beginCheckpoint(CheckpointListener listener, boolean forBackup) {
+    /** @param afterBeginning runs when the database is free again, also after a failure */
+    private void beginCheckpoint(CheckpointListener listener, boolean forBackup, Runnable afterBeginning) {
         long id = ++lastCheckpointId;
         long lastCommand = lastCommand();
         long coveredIndex = Math.max(lastCommand, host.replica().appliedIndex());
@@ -281,7 +283,6 @@ final class DatabaseScheduler {
                 },
                 onFailure);
         listener.onBegin();
-        isBeginningBackup |= forBackup;
         writes.attempt(
                 "beginning a checkpoint",
                 () -> {
@@ -289,11 +290,11 @@ final class DatabaseScheduler {
                     return database.beginCheckpoint(directory, mayFillDisk);
                 },
                 writer -> {
-                    isBeginningBackup &= !forBackup;
+                    afterBeginning.run();
                     write.accept(writer);
                 },
                 cause -> {
-                    isBeginningBackup &= !forBackup;
+                    afterBeginning.run();
                     onFailure.accept(cause);
                 });
     }
