@@ -136,8 +136,7 @@ public record MemberRecovery(
     private CompositeStateMachine createData(StoppedMember old, Path made, StateDirectory scratch) throws IOException {
         StoppedMember.State found = old.read(machine, scratch);
         CompositeStateMachine state = found.machine();
-        // Without a log, a database may turn out to have no command either.
-        if (found.last().index() == 0 || InitialState.isUnused(state, found.last())) {
+        if (InitialState.isUnused(state, found.last())) {
             throw new RefusalException(
                     "cannot create a cluster from " + data + ": it has no entries", new Remedy.UseOtherCopy());
         }

@@ -97,12 +97,7 @@ public final class StoppedMember implements AutoCloseable {
     void requireUsable() {
         Path data = salvage.directory();
         if (copy.isEmpty()) {
-            throw new RefusalException(
-                    data + " has no entries"
-                            + copy.loss()
-                                    .map(why -> " that can be used: " + why)
-                                    .orElse(""),
-                    new Remedy.UseOtherCopy());
+            throw noEntries();
         } else if (copy.diverged()) {
             operator.requireAccepted(
                     Remedy.Accept.DAMAGE,
@@ -110,6 +105,13 @@ public final class StoppedMember implements AutoCloseable {
         } else if (copy.loss().isPresent()) {
             operator.requireAccepted(Remedy.Accept.DAMAGE, describe());
         }
+    }
+
+    private RefusalException noEntries() {
+        return new RefusalException(
+                salvage.directory() + " has no entries"
+                        + copy.loss().map(why -> " that can be used: " + why).orElse(""),
+                new Remedy.UseOtherCopy());
     }
 
     /**
@@ -126,7 +128,12 @@ public final class StoppedMember implements AutoCloseable {
         try {
             LogReplay replay = new LogReplay(copy, state, operator);
             if (machine instanceof UserMachine.Durable durable) {
-                return new State(state, replay.withDatabase(durable.factory(), scratch, ApplicationLimits.DEFAULT));
+                EntryId last = replay.withDatabase(durable.factory(), scratch, ApplicationLimits.DEFAULT);
+                if (last.index() == 0) {
+                    // The log was empty, and the database has turned out to have no command either.
+                    throw noEntries();
+                }
+                return new State(state, last);
             }
             EntryId last = replay.inMemory();
             if (state.databaseIndex() > 0
