@@ -127,10 +127,11 @@ public final class LifeCycleOracle {
         failedReads = disk.keys.failedReads();
         if (hasFailed || !removedUnread.isEmpty()) {
             List<ReplicaId> kept = disk.owners(StoredReplica.REGISTRY);
-            if (hasFailed) {
-                present.forEach(replica -> removedUnread.add(replica.id));
-            }
             kept.forEach(removedUnread::remove);
+            present.stream()
+                    .map(replica -> replica.id)
+                    .filter(id -> hasFailed && !kept.contains(id))
+                    .forEach(removedUnread::add);
         }
     }
 
