@@ -337,13 +337,17 @@ public final class LevelDbLogScan {
     }
 
     /**
-     * Whether the header spans two sectors, one of which was not written. A single zero does not count, because it may
-     * be one wrong byte.
+     * Whether the header spans two sectors, one of which was not written. A single zero may be one wrong byte, so it
+     * counts only if the data after it is zero too. No record of LevelDB begins with {@value #ZEROS_MIN} zeros.
      */
     private boolean lacksPartOfHead(int at) {
         int next = (at / SECTOR_BYTES + 1) * SECTOR_BYTES;
         int end = at + HEAD_BYTES;
-        return next - at > 1 && next < end && isZero(at, next) || end - next > 1 && isZero(next, end);
+        if (next >= end) {
+            return false;
+        }
+        return next - at > 1 && isZero(at, next)
+                || isZero(next, end - next > 1 ? end : Math.min(end + ZEROS_MIN, fileBytes));
     }
 
     /** Whether the part of this range that lies in some sector is all zeros. */

@@ -68,6 +68,34 @@ class LevelDbLogScanTest {
         assertEnds(damaged, Ending.DAMAGED, sound, 1);
     }
 
+    @Test
+    void lostSectorsAreTornWhereverTheRecordBeginsAndEndsUnlessItLacksOneByte() {
+        List<String> wrong = new ArrayList<>();
+        for (int inFirst = 1; inFirst <= 20; inFirst++) {
+            for (int inLast = 1; inLast <= 10; inLast++) {
+                LogImage image = new LogImage().add(LogImage.data(1, SECTOR - 7 - inFirst));
+                int sound = image.size();
+                byte[] whole = image.add(LogImage.data(2, inFirst - 7 + 2 * SECTOR + inLast))
+                        .bytes();
+                for (int missing = 1; missing < 15; missing++) {
+                    byte[] torn = Arrays.copyOf(whole, BLOCK);
+                    int lost = 0;
+                    for (int at = sound; at < whole.length; at++) {
+                        if ((missing >> at / SECTOR & 1) == 1 && torn[at] != 0) {
+                            torn[at] = 0;
+                            lost++;
+                        }
+                    }
+                    Ending ending = LevelDbLogScan.of(torn, (_, _) -> null).ending();
+                    if (lost > 0 && ending != (lost == 1 ? Ending.DAMAGED : Ending.TORN)) {
+                        wrong.add(inFirst + " and " + inLast + " bytes, sectors " + missing + ": " + ending);
+                    }
+                }
+            }
+        }
+        assertEquals(List.of(), wrong);
+    }
+
     @Tag("slow")
     @Test
     void aRecordWhoseEndIsStillZeroIsTorn() {
