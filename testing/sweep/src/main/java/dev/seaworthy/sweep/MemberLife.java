@@ -6,6 +6,7 @@ import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.Promise;
+import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
@@ -14,10 +15,12 @@ import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.directory.FormationDirectory;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.remedy.Remedy;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -91,6 +94,27 @@ final class MemberLife implements Trial {
                     assertThrows(StoreException.class, () -> DataDirectory.identityOf(data), "no identity");
             assertTrue(!(refusal instanceof AmnesiaException), refusal::toString);
         }
+    }
+
+    /** A sole member that reports damage is recovered by its operator, with every acknowledged write. */
+    @Override
+    public void checkLostByte(SimFileSystem files) throws IOException {
+        Path data = Layouts.dataOf(files);
+        if (Files.notExists(data.resolve(Layout.IDENTITY))) {
+            return;
+        }
+        if (Inspector.verify(data).isDamaged()) {
+            ObedientOperator operator = new ObedientOperator();
+            Optional<Remedy> deadEnd = operator.run(
+                    files,
+                    () -> new MemberRecovery(data, List.of(), SweptMember.machine(isDurable), 0, () -> 5, operator)
+                            .run(Optional.empty()));
+            if (deadEnd.isPresent()) {
+                assertEquals(0, acknowledged, deadEnd.toString());
+                return;
+            }
+        }
+        assertTrue(SweptMember.stepsIn(data, isDurable) >= acknowledged, "an acknowledged write is lost");
     }
 
     @Override

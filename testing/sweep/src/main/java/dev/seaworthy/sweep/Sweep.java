@@ -6,7 +6,10 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -85,7 +88,9 @@ enum Sweep {
         files.faults().plan(kind, call);
         try {
             while (!completes(trial, files, struck)) {
-                files = files.faults().has(Faults.Kind.POWER_FAILURE) ? files.failPower(random) : files.restart();
+                files = files.faults().has(Faults.Kind.POWER_FAILURE)
+                        ? failPower(trial, files, random)
+                        : files.restart();
                 trial.checkInterrupted(files.restart());
                 if (struck.size() == 1 && random.nextBoolean()) {
                     files.faults().plan(Faults.Kind.POWER_FAILURE, random.nextInt(1 << random.nextInt(9)));
@@ -99,6 +104,30 @@ enum Sweep {
             struck.forEach(failure::addSuppressed);
             throw failure;
         }
+    }
+
+    /**
+     * In LevelDB's format, a record that lacks a single byte equals a complete one with a damaged byte, so its replica
+     * may have to recover. The trial judges those files separately, and the procedure continues with the whole record.
+     */
+    private static SimFileSystem failPower(Trial trial, SimFileSystem files, Random random) throws IOException {
+        SimFileSystem left = files.failPower(random);
+        SimFileSystem written = files.restart();
+        for (Path file : Layouts.filesIn(left.getPath("/"))) {
+            Path whole = written.getPath(file.toString());
+            if (file.toString().endsWith(".log") && Files.exists(whole) && differInOneByte(file, whole)) {
+                trial.checkLostByte(left);
+                return files.synced();
+            }
+        }
+        return left;
+    }
+
+    private static boolean differInOneByte(Path first, Path second) throws IOException {
+        byte[] one = Files.readAllBytes(first);
+        byte[] other = Files.readAllBytes(second);
+        int next = Arrays.mismatch(one, other) + 1;
+        return next > 0 && one.length == other.length && Arrays.equals(one, next, one.length, other, next, one.length);
     }
 
     private static boolean completes(Trial trial, SimFileSystem files, List<Throwable> struck) throws IOException {
