@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
@@ -19,6 +20,8 @@ import java.util.TreeMap;
  * safe.
  */
 final class RollbackDetector implements ReplicaExtension {
+    private static final EntryId NO_LIMIT = new EntryId(Long.MAX_VALUE, Long.MAX_VALUE);
+
     /** What one incarnation of a member has acknowledged to this replica. */
     private static final class Acknowledged {
         private long incarnation;
@@ -54,15 +57,13 @@ final class RollbackDetector implements ReplicaExtension {
     void onReceived(Message message) {
         if (message instanceof Message.AppendEntriesReply reply) {
             // The index of a success is 0 if the leader has compacted the entry on which the logs agreed.
-            long lastIndex = reply.success() && reply.index() > 0
-                    ? Long.MAX_VALUE
-                    : reply.hint().index();
+            EntryId last = reply.success() && reply.index() > 0 ? NO_LIMIT : reply.hint();
             record(reply, reply.incarnation(), reply.success() ? reply.index() : 0);
-            suspect(reply.from(), reply.incarnation(), lastIndex);
+            suspect(reply.from(), reply.incarnation(), last);
         } else if (message instanceof Message.InstallSnapshotReply reply) {
             record(reply, reply.incarnation(), reply.installed() ? reply.last().index() : 0);
         } else if (message instanceof Message.PreVote request) {
-            suspect(request.from(), Long.MAX_VALUE, request.last().index());
+            suspect(request.from(), Long.MAX_VALUE, request.last());
         }
     }
 
@@ -87,15 +88,19 @@ final class RollbackDetector implements ReplicaExtension {
         }
     }
 
-    /** A message, which may be old, shows a member in this incarnation, and without the entries after this index. */
-    private void suspect(Member member, long incarnation, long lastIndex) {
+    /**
+     * A message, which may be old, shows a member in this incarnation, and without the entries after this one. An older
+     * copy of a log may be as long as the lost one, if it has entries of a deposed leader.
+     */
+    private void suspect(Member member, long incarnation, EntryId last) {
         RaftCore core = host.core();
         Acknowledged known = members.get(member);
         if (known == null || host.now() < known.nextCheckNanos || core.isHalted()) {
             return;
         }
         long index = known.indexIn(core.term());
-        if ((incarnation < known.incarnation || lastIndex < index) && host.acceptsNewMessages(member)) {
+        boolean lacksEntry = last.index() < index || last.term() < termOrZero(index);
+        if ((incarnation < known.incarnation || lacksEntry) && host.acceptsNewMessages(member)) {
             known.nextCheckNanos = host.now() + host.limits().heartbeatNanos() / 2;
             host.send(member, ExtensionMessage.ACKNOWLEDGMENT_CHECK, out -> {
                 out.writeLong(known.incarnation);
@@ -124,7 +129,7 @@ final class RollbackDetector implements ReplicaExtension {
             host.probe(ReplicaProbe.ROLLBACK_DETECTED);
             observer.onRollback("it has acknowledged entry " + index + " to node " + from.nodeId() + " in incarnation "
                     + incarnation + ", but its log ends at entry "
-                    + core.lastEntry().index() + " in incarnation " + own);
+                    + core.lastEntry().index() + " of term " + core.lastEntry().term() + " in incarnation " + own);
             recoverAfter(incarnation);
         }
     }
