@@ -3,6 +3,7 @@ package dev.seaworthy.sim.service;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
@@ -79,7 +80,7 @@ final class ProgressMonitor {
                     Obligation.REPLICATION,
                     node,
                     seen.lastIndex(node) + seen.chunks(node),
-                    replicas.rateLimitNanos(leader));
+                    replicas.rateLimitNanos(leader) + loadNanos(node));
         } else if (world.scenario().hosts() == null
                 && world.outcomes().owesSince(node) != Long.MAX_VALUE
                 && seen.appliedIndex(node) == seen.lastIndex(node)) {
@@ -107,6 +108,16 @@ final class ProgressMonitor {
                     " has applied its whole log, but owes the outcome of ",
                     world.outcomes().oldestPendingRequest(node));
         }
+    }
+
+    /** The time that a member gets for loading a snapshot, which takes as long as writing one. */
+    private long loadNanos(int node) {
+        SnapshotMeta snapshot = replicas.replica(node).core().snapshot();
+        return snapshot != null && seen.appliedIndex(node) < snapshot.last().index() ? snapshotNanos() : 0;
+    }
+
+    private long snapshotNanos() {
+        return TimeBound.BACKGROUND.units() * world.scenario().disk().snapshotMeanNanos();
     }
 
     private void awaitStep(Obligation obligation, int node, long position, long ownNanos) {
@@ -158,8 +169,7 @@ final class ProgressMonitor {
                     Obligation.COMPACTION,
                     List.of(node, compactionIndexes[node]),
                     excuse,
-                    Obligation.COMPACTION.bound.units()
-                            * world.scenario().disk().snapshotMeanNanos(),
+                    snapshotNanos(),
                     Sentence.node(node),
                     " serves, but does not compact its log beyond ",
                     Sentence.index(compactionIndexes[node]));
