@@ -75,7 +75,16 @@ final class HealedPhase {
             awaitRest(world.now(), then);
         };
         awaitService(() -> steps.plans.checkAtRest(
-                afterPlan, () -> new GroupBackupOracle(cluster).checkDatabase(this::damageBackup)));
+                afterPlan, () -> new GroupBackupOracle(cluster).checkDatabase(this::afterBackup)));
+    }
+
+    /** The backup may have been the first to read a damaged block. The later checks need a cluster at rest. */
+    private void afterBackup() {
+        if (world.disturbances().calmNanos() == 0) {
+            awaitService(this::damageBackup);
+        } else {
+            damageBackup();
+        }
     }
 
     private void damageBackup() {
