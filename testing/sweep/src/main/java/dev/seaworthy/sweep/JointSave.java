@@ -52,12 +52,15 @@ record JointSave(Map<Long, Integer> written, List<Long> shared, Damage damage, O
     @Override
     public void run(SimFileSystem files) throws IOException {
         Path backup = backupOf(files);
-        if (Files.notExists(backup)) {
-            new GroupSave(Optional.empty(), /* allowStale= */ true, operator)
-                    .fromDirectories(Layouts.dataOf(files), List.of(secondOf(files)), BackupFiles.partOf(backup));
-            BackupFiles.verify(BackupFiles.partOf(backup), operator);
-            Directories.rename(BackupFiles.partOf(backup), backup);
-        }
+        // A failed attempt may have left it, with a name that is not durable.
+        Directories.delete(backup);
+        new GroupSave(Optional.empty(), /* allowStale= */ true, operator)
+                .fromDirectories(Layouts.dataOf(files), List.of(secondOf(files)), BackupFiles.partOf(backup));
+        // The command prints these, too.
+        BackupFiles.verify(BackupFiles.partOf(backup), operator)
+                .lost()
+                .forEach(groupId -> operator.onWarning("group " + groupId + " is missing"));
+        Directories.rename(BackupFiles.partOf(backup), backup);
     }
 
     @Override

@@ -12,6 +12,9 @@ import java.util.zip.CRC32C;
 /** Writes and reads the files of LevelDB, independently of production's readers. */
 final class LevelDbFormat {
     private static final int LOG_BLOCK_BYTES = 32 << 10;
+    /** As in LevelDB, a block ends with the pair that reaches this size. */
+    private static final int TABLE_BLOCK_BYTES = 16 << 10;
+
     private static final int HEAD_BYTES = 7;
     private static final int FOOTER_BYTES = 48;
     private static final long MAGIC = 0xdb4775248b80fb57L;
@@ -115,9 +118,17 @@ final class LevelDbFormat {
     static byte[] table(List<Pair> pairs, int pairsPerBlock) {
         Bytes out = new Bytes();
         List<Pair> index = new ArrayList<>();
-        for (int from = 0; from < pairs.size(); from += pairsPerBlock) {
-            List<Pair> block = pairs.subList(from, Math.min(pairs.size(), from + pairsPerBlock));
-            index.add(new Pair(block.get(block.size() - 1).key(), 0, writeBlock(block, out)));
+        List<Pair> block = new ArrayList<>();
+        int blockBytes = 0;
+        for (int i = 0; i < pairs.size(); i++) {
+            Pair pair = pairs.get(i);
+            block.add(pair);
+            blockBytes += pair.value() == null ? 0 : pair.value().length;
+            if (block.size() == pairsPerBlock || blockBytes >= TABLE_BLOCK_BYTES || i == pairs.size() - 1) {
+                index.add(new Pair(pair.key(), 0, writeBlock(block, out)));
+                block.clear();
+                blockBytes = 0;
+            }
         }
         byte[] handles = new Bytes()
                 .raw(writeBlock(List.of(), out))
