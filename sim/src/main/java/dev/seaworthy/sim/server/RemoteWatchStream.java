@@ -112,7 +112,7 @@ public final class RemoteWatchStream {
             WatchCommand command = commands.remove();
             server.schedule(world.now(), () -> server.input(() -> server.core().recordTokenUse(caller)));
             server.watches.post(now -> {
-                oracle.onCommand(command, server.watches.delayNanos());
+                oracle.onCommand(command, server.watches.delayNanos(), credit);
                 core().onCommand(now, end, command);
             });
         }

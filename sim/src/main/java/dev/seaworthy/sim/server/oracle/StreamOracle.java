@@ -46,8 +46,12 @@ public final class StreamOracle {
         this.user = user;
     }
 
-    /** The watch core gets a command, after the simulator has held up its thread for so long. */
-    public void onCommand(WatchCommand command, long delayNanos) {
+    /**
+     * The watch core gets a command, after the simulator has held up its thread for so long.
+     *
+     * @param credit how many replies flow control allows; without any, no answer is due
+     */
+    public void onCommand(WatchCommand command, long delayNanos, long credit) {
         creating = command instanceof WatchCommand.Create create ? create : null;
         creatingIndex = cluster.appliedIndex(node);
         if (progressDueNanos >= cluster.service().servingSinceNanos(node)
@@ -56,6 +60,7 @@ public final class StreamOracle {
         }
         long next = log.at(creatingIndex).store().revision() + 1;
         if (command instanceof WatchCommand.RequestProgress
+                && credit > 0
                 && watches.values().stream().allMatch(it -> it.from() <= next)) {
             progressDueNanos = progressDueNanos < 0 ? cluster.now() : progressDueNanos;
         } else {
