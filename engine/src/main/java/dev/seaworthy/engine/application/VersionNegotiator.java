@@ -38,6 +38,14 @@ final class VersionNegotiator implements ReplicaExtension {
     /** The term in which the first command has begun to wait for the switch. */
     private long waitingTerm;
 
+    /** The round that the first command has begun, and when. */
+    private long waitingRound;
+
+    private long waitingSinceNanos;
+
+    /** When that round ends early, because a quorum has answered faster than recent commits suggested. */
+    private long earlyEndNanos = Long.MAX_VALUE;
+
     /** The term in which a member has ruled that switch out. */
     private long declinedTerm;
 
@@ -58,6 +66,8 @@ final class VersionNegotiator implements ReplicaExtension {
     boolean holdsCommands() {
         if (isNew() && waitingTerm != host.core().term()) {
             waitingTerm = host.core().term();
+            waitingRound = round + 1;
+            waitingSinceNanos = host.now();
             replies.clear();
             nextRoundNanos = host.now();
             nextRequestNanos = host.now();
@@ -91,12 +101,13 @@ final class VersionNegotiator implements ReplicaExtension {
             enableOutcomes(application.view().version());
             return;
         }
-        if (host.now() >= nextRoundNanos) {
+        if (host.now() >= Math.min(nextRoundNanos, earlyEndNanos)) {
             if (isCommandWaiting() && host.core().configuration().isQuorum(replies::containsKey)) {
                 host.probe(EvaluationProbe.SWITCHED_WITHOUT_ALL_REPLIES);
                 enableOutcomes(application.view().version());
             }
             round++;
+            earlyEndNanos = Long.MAX_VALUE;
             nextRoundNanos = host.now() + host.core().quorumTimeoutNanos();
             replies.clear();
         }
@@ -142,6 +153,13 @@ final class VersionNegotiator implements ReplicaExtension {
         if (!support.hasOutcomes() && isCommandWaiting()) {
             host.probe(EvaluationProbe.SWITCH_DECLINED);
             declinedTerm = host.core().term();
+        }
+        if (round == waitingRound
+                && isCommandWaiting()
+                && host.core().configuration().isQuorum(replies::containsKey)) {
+            // The others get an election timeout, and twice the time that the quorum has taken.
+            long graceNanos = host.limits().electionTimeoutMaxNanos() + 2 * (host.now() - waitingSinceNanos);
+            earlyEndNanos = Math.min(earlyEndNanos, host.now() + graceNanos);
         }
         int common = application.supportedVersion();
         boolean switches = canSwitch();
