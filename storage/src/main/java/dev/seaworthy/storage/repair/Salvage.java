@@ -177,7 +177,9 @@ public final class Salvage implements AutoCloseable {
     }
 
     public boolean isOfHost() {
-        return identity.isPresent() ? HostDirectory.isOfHost(data) : !groupIds().isEmpty();
+        return identity.isPresent()
+                ? HostDirectory.isOfHost(data)
+                : ownGroupIds().findAny().isPresent();
     }
 
     public IntactCopy ofMember() {
@@ -199,19 +201,20 @@ public final class Salvage implements AutoCloseable {
         return FoundReplica.bestCopy(replicas, ofMember);
     }
 
-    /** The groups of a host in ascending order, beginning with the catalog. */
+    /** The groups in any of the hosts' directories in ascending order, beginning with the catalog. */
     public List<Long> groupIds() {
+        return all().flatMap(Salvage::ownGroupIds).distinct().sorted().toList();
+    }
+
+    private Stream<Long> ownGroupIds() {
         return Stream.concat(opened.keySet().stream(), scan.replicas.keySet().stream())
-                .filter(id -> id != DirectoryScan.MEMBER && newestReplicaId(id).isPresent())
-                .distinct()
-                .sorted()
-                .toList();
+                .filter(id -> id != DirectoryScan.MEMBER && ownReplicaId(id).isPresent());
     }
 
     /** The copy is empty if the host has no replica of the group. */
     public IntactCopy ofGroup(long groupId) {
         List<Salvage> hosts =
-                all().filter(it -> it.newestReplicaId(groupId).isPresent()).toList();
+                all().filter(it -> it.ownReplicaId(groupId).isPresent()).toList();
         return hosts.isEmpty()
                 ? ofReplica(groupId, 0)
                 : bestCopy(
@@ -233,10 +236,15 @@ public final class Salvage implements AutoCloseable {
     }
 
     private Member replicaOf(long groupId) {
-        return new Member(nodeId(), newestReplicaId(groupId).orElseThrow());
+        return new Member(nodeId(), ownReplicaId(groupId).orElseThrow());
     }
 
+    /** Of the group's replicas in all directories; empty if there is none. */
     public Optional<Long> newestReplicaId(long groupId) {
+        return all().flatMap(it -> it.ownReplicaId(groupId).stream()).max(Comparator.naturalOrder());
+    }
+
+    private Optional<Long> ownReplicaId(long groupId) {
         Optional<Inspection> registered = Optional.ofNullable(opened.get(groupId));
         Stream<Long> found =
                 registered.isPresent() && FoundReplica.lossOf(registered.get()).isEmpty()
