@@ -20,8 +20,6 @@ import java.util.TreeMap;
  * safe.
  */
 final class RollbackDetector implements ReplicaExtension {
-    private static final EntryId NO_LIMIT = new EntryId(Long.MAX_VALUE, Long.MAX_VALUE);
-
     /** What one incarnation of a member has acknowledged to this replica. */
     private static final class Acknowledged {
         private long incarnation;
@@ -57,7 +55,7 @@ final class RollbackDetector implements ReplicaExtension {
     void onReceived(Message message) {
         if (message instanceof Message.AppendEntriesReply reply) {
             // The index of a success is 0 if the leader has compacted the entry on which the logs agreed.
-            EntryId last = reply.success() && reply.index() > 0 ? NO_LIMIT : reply.hint();
+            EntryId last = reply.success() && reply.index() > 0 ? null : reply.hint();
             record(reply, reply.incarnation(), reply.success() ? reply.index() : 0);
             suspect(reply.from(), reply.incarnation(), last);
         } else if (message instanceof Message.InstallSnapshotReply reply) {
@@ -91,6 +89,8 @@ final class RollbackDetector implements ReplicaExtension {
     /**
      * A message, which may be old, shows a member in this incarnation, and without the entries after this one. An older
      * copy of a log may be as long as the lost one, if it has entries of a deposed leader.
+     *
+     * @param last null if the message shows no end of the log
      */
     private void suspect(Member member, long incarnation, EntryId last) {
         RaftCore core = host.core();
@@ -99,7 +99,7 @@ final class RollbackDetector implements ReplicaExtension {
             return;
         }
         long index = known.indexIn(core.term());
-        boolean lacksEntry = last.index() < index || last.term() < termOrZero(index);
+        boolean lacksEntry = last != null && (last.index() < index || last.term() < termOrZero(index));
         if ((incarnation < known.incarnation || lacksEntry) && host.acceptsNewMessages(member)) {
             known.nextCheckNanos = host.now() + host.limits().heartbeatNanos() / 2;
             host.send(member, ExtensionMessage.ACKNOWLEDGMENT_CHECK, out -> {
