@@ -160,6 +160,11 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     }
 
     @Override
+    public long loadNanos(int node) {
+        return cluster.node(node).storage.work().lastLoadNanos();
+    }
+
+    @Override
     public long firstIndex(int node) {
         return cluster.node(node).storage.firstIndex();
     }

@@ -110,14 +110,10 @@ final class ProgressMonitor {
         }
     }
 
-    /** The time that a member gets for loading a snapshot, which takes as long as writing one. */
+    /** The time that a member gets for loading its snapshot, unless it has done that. */
     private long loadNanos(int node) {
         SnapshotMeta snapshot = replicas.replica(node).core().snapshot();
-        return snapshot != null && seen.appliedIndex(node) < snapshot.last().index() ? snapshotNanos() : 0;
-    }
-
-    private long snapshotNanos() {
-        return TimeBound.BACKGROUND.units() * world.scenario().disk().snapshotMeanNanos();
+        return snapshot != null && seen.appliedIndex(node) < snapshot.last().index() ? replicas.loadNanos(node) : 0;
     }
 
     private void awaitStep(Obligation obligation, int node, long position, long ownNanos) {
@@ -169,7 +165,8 @@ final class ProgressMonitor {
                     Obligation.COMPACTION,
                     List.of(node, compactionIndexes[node]),
                     excuse,
-                    snapshotNanos(),
+                    Obligation.COMPACTION.bound.units()
+                            * world.scenario().disk().snapshotMeanNanos(),
                     Sentence.node(node),
                     " serves, but does not compact its log beyond ",
                     Sentence.index(compactionIndexes[node]));

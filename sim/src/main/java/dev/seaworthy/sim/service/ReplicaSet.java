@@ -39,6 +39,11 @@ public interface ReplicaSet {
         return 0;
     }
 
+    /** How long its disk takes for the last load of a snapshot; 0 if that is negligible. */
+    default long loadNanos(int node) {
+        return 0;
+    }
+
     /** Reports a violation of this group. */
     void report(FailureSignature failure, Object... story);
 }

@@ -14,6 +14,7 @@ public final class DiskQueue {
     private boolean stalled;
     private long stallEndedNanos;
     private long delayNanos;
+    private long lastLoadNanos;
     private int life;
 
     /** An operation in progress, the life of the process that started it, and its continuation. */
@@ -34,6 +35,18 @@ public final class DiskQueue {
 
     public void writeSnapshot(long identity, Runnable then) {
         schedule(times().snapshotNanos(world.now(), node, identity), identity, then);
+    }
+
+    /** Loading a snapshot takes about as long as writing it. */
+    public void loadSnapshot(long identity, Runnable then) {
+        long doneNanos = times().snapshotNanos(world.now(), node, identity);
+        lastLoadNanos = doneNanos - world.now();
+        schedule(doneNanos, identity, then);
+    }
+
+    /** How long the last load of a snapshot takes, or has taken; 0 if there was none. */
+    public long lastLoadNanos() {
+        return lastLoadNanos;
     }
 
     /** An operation that takes so long unless the disk is slow, and may overtake others. */

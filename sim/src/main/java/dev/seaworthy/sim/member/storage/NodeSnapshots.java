@@ -84,8 +84,7 @@ final class NodeSnapshots implements SnapshotStore, ReplicaSnapshots.Listener {
         };
         switch (lane) {
             case SAVE -> work.writeSnapshot(saveIndex, whole);
-            // Loading a snapshot takes about as long as writing it.
-            case LOAD -> work.writeSnapshot(loadIdentity, whole);
+            case LOAD -> work.loadSnapshot(loadIdentity, whole);
             default -> whole.run();
         }
     }
