@@ -41,9 +41,11 @@ public final class RuntimeMarker {
             owner = RuntimeDetector.ownerOf(data, runtime);
         }
         if (!owner.equals(runtime)) {
-            throw new StoreException("the data directory " + data + " belongs to a " + owner + ", whose commands a "
-                    + runtime + " cannot read: start it as a " + owner + ", or name another directory"
-                    + (Files.exists(file) ? "" : ". If its content is misjudged, write " + runtime + " into " + file));
+            String why = "the data directory " + data + " belongs to a " + owner + ", whose commands a " + runtime
+                    + " cannot read: start it as a " + owner + ", or name another directory";
+            throw Files.exists(file)
+                    ? new StoreException(why)
+                    : new RefusalException(why, new Remedy.WriteMarker(file, runtime));
         }
     }
 
@@ -52,6 +54,9 @@ public final class RuntimeMarker {
         try {
             require(data, runtime);
         } catch (RefusalException | AmnesiaException damaged) {
+            if (damaged instanceof RefusalException refusal && refusal.remedy() instanceof Remedy.WriteMarker) {
+                throw refusal;
+            }
             // A state machine rejects the snapshots and commands of another runtime, too.
         }
     }

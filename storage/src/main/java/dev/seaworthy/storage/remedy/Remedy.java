@@ -49,6 +49,14 @@ public sealed interface Remedy {
         }
     }
 
+    /** Name the runtime of a directory that has lost its marker, and whose content suggests another. */
+    record WriteMarker(Path file, String runtime) implements Remedy {
+        @Override
+        public String text() {
+            return "If its content is misjudged, write " + runtime + " into " + file;
+        }
+    }
+
     /** Make a cluster of one from a stopped member, in its directory. */
     record RecoverMember(Path data) implements Remedy {
         @Override

@@ -114,6 +114,10 @@ final class Damage {
         return done.isEmpty();
     }
 
+    boolean concerns(Path file) {
+        return firstWrongBytes.containsKey(file.toString());
+    }
+
     boolean concernsTable() {
         return firstWrongBytes.keySet().stream().anyMatch(it -> it.endsWith(".sst"));
     }

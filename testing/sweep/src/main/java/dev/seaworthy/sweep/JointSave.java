@@ -7,6 +7,7 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.GroupSave;
+import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.sweep.fs.SimFileSystem;
@@ -56,15 +57,14 @@ record JointSave(Map<Long, Integer> written, List<Long> shared, Damage damage, O
         Directories.delete(backup);
         new GroupSave(Optional.empty(), /* allowStale= */ true, operator)
                 .fromDirectories(Layouts.dataOf(files), List.of(secondOf(files)), BackupFiles.partOf(backup));
-        // The command prints these, too.
-        BackupFiles.verify(BackupFiles.partOf(backup), operator)
-                .lost()
-                .forEach(groupId -> operator.onWarning("group " + groupId + " is missing"));
+        BackupFiles.verify(BackupFiles.partOf(backup), operator);
         Directories.rename(BackupFiles.partOf(backup), backup);
     }
 
     @Override
     public void check(SimFileSystem files) throws IOException {
+        List<Long> reportedMissing =
+                BackupFiles.verify(backupOf(files), new Operator() {}).lost();
         for (long groupId : written.keySet()) {
             MemoryLedger saved = new MemoryLedger();
             Path file = backupOf(files).resolve("group-" + groupId);
@@ -77,7 +77,11 @@ record JointSave(Map<Long, Integer> written, List<Long> shared, Damage damage, O
             if (shared.contains(groupId)) {
                 assertEquals(Values.upTo(series, written.get(groupId)), values);
             }
-            operator.checkKept(values, series, written.get(groupId), damage);
+            if (reportedMissing.contains(groupId)) {
+                assertEquals(0, damage.intactCount(series), "intact values of a group that is reported missing");
+            } else {
+                operator.checkKept(values, series, written.get(groupId), damage);
+            }
         }
     }
 }

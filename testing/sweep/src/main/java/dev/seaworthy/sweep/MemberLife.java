@@ -6,7 +6,6 @@ import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.Promise;
-import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
@@ -20,7 +19,6 @@ import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -105,10 +103,8 @@ final class MemberLife implements Trial {
         }
         if (Inspector.verify(data).isDamaged()) {
             ObedientOperator operator = new ObedientOperator();
-            Optional<Remedy> deadEnd = operator.run(
-                    files,
-                    () -> new MemberRecovery(data, List.of(), SweptMember.machine(isDurable), 0, () -> 5, operator)
-                            .run(Optional.empty()));
+            Optional<Remedy> deadEnd =
+                    operator.run(files, () -> SweptMember.recover(data, SweptMember.machine(isDurable), 0, operator));
             if (deadEnd.isPresent()) {
                 assertEquals(0, acknowledged, deadEnd.toString());
                 return;

@@ -3,6 +3,7 @@ package dev.seaworthy.sweep;
 import static dev.seaworthy.sweep.Checks.assertEquals;
 import static dev.seaworthy.sweep.Checks.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
@@ -124,12 +125,23 @@ final class MemberRepair implements Trial {
         Optional<Remedy> remedy =
                 Optional.of(prefersBackup ? new Remedy.SaveAndRestore(data, false) : new Remedy.RecoverMember(data));
         if (remedy.get() instanceof Remedy.RecoverMember) {
-            remedy = operator.run(files, () -> recover(files));
+            remedy = follow(files, () -> recover(files));
         }
         if (remedy.orElse(null) instanceof Remedy.SaveAndRestore) {
-            remedy = operator.run(files, () -> saveAndRestore(files));
+            remedy = follow(files, () -> saveAndRestore(files));
         }
         remedy.ifPresent(it -> assertEquals(new Remedy.UseOtherCopy(), it));
+    }
+
+    /** Only the damage may have removed the runtime's marker, not the repair. */
+    private Optional<Remedy> follow(SimFileSystem files, ObedientOperator.Command command) throws IOException {
+        Optional<Remedy> remedy = operator.run(files, command);
+        if (remedy.orElse(null) instanceof Remedy.WriteMarker(Path file, String runtime)) {
+            assertTrue(survivor.damage().concerns(file), "the repair has lost the runtime's marker");
+            Directories.replace(file, runtime.getBytes(UTF_8));
+            return operator.run(files, command);
+        }
+        return remedy;
     }
 
     private void recover(SimFileSystem files) throws IOException {

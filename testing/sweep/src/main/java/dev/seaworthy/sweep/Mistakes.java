@@ -13,7 +13,6 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.service.application.UserMachine;
-import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
@@ -123,8 +122,7 @@ final class Mistakes {
     }
 
     private static void recover(Path data, UserMachine machine, long revisionBump) throws IOException {
-        new MemberRecovery(data, List.of(), machine, revisionBump, () -> 5, new ObedientOperator())
-                .run(Optional.empty());
+        SweptMember.recover(data, machine, revisionBump, new ObedientOperator());
     }
 
     static void refuseAll(List<Executable> mistakes) {

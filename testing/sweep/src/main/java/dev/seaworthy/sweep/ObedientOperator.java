@@ -2,11 +2,9 @@ package dev.seaworthy.sweep;
 
 import static dev.seaworthy.sweep.Checks.assertEquals;
 import static dev.seaworthy.sweep.Checks.assertTrue;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import dev.seaworthy.sweep.fs.SimFileSystem;
@@ -16,14 +14,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Accepts a loss only when a message advises it, and judges what a repair has kept. */
 final class ObedientOperator implements Operator {
     private static final int REMEDIES_MAX = 8;
-    private static final Pattern WRITE_MARKER = Pattern.compile("is misjudged, write (\\w+) into (.+)");
 
     final List<Operator.Result> results = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
@@ -53,13 +48,6 @@ final class ObedientOperator implements Operator {
                 } else if (!acceptAdviceOf(e.getMessage())) {
                     return Optional.of(e.remedy());
                 }
-            } catch (StoreException e) {
-                Matcher advice = WRITE_MARKER.matcher(e.getMessage());
-                if (left == 0 || !advice.find()) {
-                    throw e;
-                }
-                Directories.replace(
-                        files.getPath(advice.group(2)), advice.group(1).getBytes(UTF_8));
             }
         }
     }

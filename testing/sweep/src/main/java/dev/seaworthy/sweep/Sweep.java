@@ -2,12 +2,15 @@ package dev.seaworthy.sweep;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.server.repair.HostCallException;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -108,16 +111,19 @@ enum Sweep {
 
     /**
      * In LevelDB's format, a record that lacks a single byte equals a complete one with a damaged byte, so its replica
-     * may have to recover. The trial judges those files separately, and the procedure continues with the whole record.
+     * may have to recover. The trial judges those files separately, and the procedure continues with that byte
+     * restored.
      */
     private static SimFileSystem failPower(Trial trial, SimFileSystem files, Random random) throws IOException {
         SimFileSystem left = files.failPower(random);
         SimFileSystem written = files.restart();
-        for (Path file : Layouts.filesIn(left.getPath("/"))) {
+        Path log = Layout.logIn(Layouts.dataOf(left), LogStoreKind.LEVELDB);
+        for (Path file : Files.isDirectory(log) ? Layouts.filesIn(log) : List.<Path>of()) {
             Path whole = written.getPath(file.toString());
             if (file.toString().endsWith(".log") && Files.exists(whole) && differInOneByte(file, whole)) {
-                trial.checkLostByte(left);
-                return files.synced();
+                trial.checkLostByte(left.restart());
+                Files.write(file, Files.readAllBytes(whole), StandardOpenOption.WRITE);
+                return left.synced();
             }
         }
         return left;

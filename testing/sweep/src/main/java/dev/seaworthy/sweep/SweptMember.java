@@ -24,8 +24,10 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.AddressFile;
+import dev.seaworthy.service.repair.MemberRecovery;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LogMigration;
@@ -45,6 +47,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 /** The storage of a running member, which gets the batches that its replica would write. Works on any file system. */
@@ -115,6 +118,11 @@ final class SweptMember implements AutoCloseable {
             }
         }
         return List.of("segments", "one database", "rotating", "rotating").get(format) + (isDurable ? ", durable" : "");
+    }
+
+    /** Makes a cluster of one from a stopped member. */
+    static void recover(Path data, UserMachine machine, long revisionBump, Operator operator) throws IOException {
+        new MemberRecovery(data, List.of(), machine, revisionBump, () -> 5, operator).run(Optional.empty());
     }
 
     static UserMachine machine(boolean isDurable) {

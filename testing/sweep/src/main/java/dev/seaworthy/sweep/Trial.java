@@ -16,7 +16,7 @@ interface Trial {
     /** Judges a copy of what an interruption has left. */
     default void checkInterrupted(SimFileSystem files) throws IOException {}
 
-    /** Judges a copy in which a log of LevelDB lacks a single byte, which may be reported as damage. */
+    /** Judges a copy in which the replica's log in LevelDB lacks a single byte, which may be reported as damage. */
     default void checkLostByte(SimFileSystem files) throws IOException {}
 
     /** Judges the result, after a power failure. */

@@ -86,12 +86,8 @@ final class Inode {
         durableSize = size;
     }
 
-    /**
-     * Each sector is old or new, and so is the size. A long file never lacks just one byte: no reader could tell that
-     * from damage, so a replica would have to recover. The storage's {@code PowerFailureTest} covers that case.
-     */
+    /** Each sector is old or new, and so is the size. */
     void failPower(BooleanSupplier survives) {
-        TreeMap<Integer, byte[]> whole = new TreeMap<>(pages);
         TreeSet<Integer> numbers = new TreeSet<>(pages.keySet());
         numbers.addAll(durablePages.keySet());
         for (int number : numbers) {
@@ -105,22 +101,8 @@ final class Inode {
             pages.put(number, page);
         }
         int kept = survives.getAsBoolean() ? size : durableSize;
-        if (kept == size && size > SECTOR_BYTES && differingBytes(whole) == 1) {
-            pages.putAll(whole);
-        }
         size = Math.max(size, durableSize);
         truncate(kept);
         sync();
-    }
-
-    private int differingBytes(TreeMap<Integer, byte[]> other) {
-        int count = 0;
-        for (Map.Entry<Integer, byte[]> page : pages.entrySet()) {
-            byte[] compared = other.getOrDefault(page.getKey(), ZEROS);
-            for (int at = Arrays.mismatch(page.getValue(), compared); at >= 0 && at < PAGE_BYTES; at++) {
-                count += page.getValue()[at] == compared[at] ? 0 : 1;
-            }
-        }
-        return count;
     }
 }
