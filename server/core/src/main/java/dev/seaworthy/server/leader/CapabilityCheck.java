@@ -46,14 +46,24 @@ public final class CapabilityCheck {
     }
 
     void start() {
-        boolean ofSecondRelease = capability == Capabilities.STORE_LEASES || capability == Capabilities.STORE_USERS;
         if (!server.leads(term)) {
             reject(Cause.NO_LEADER, 0);
-        } else if (ofSecondRelease && server.store().hasLeasesOrUsers()) {
+        } else if (isInUse()) {
             supported.run();
         } else {
             checkPeers(server.raft().status().peers());
         }
+    }
+
+    /** Another command may have passed its check while this one has waited. */
+    private boolean isInUse() {
+        return switch (capability) {
+            case Capabilities.STORE_LEASES, Capabilities.STORE_USERS ->
+                server.store().hasLeasesOrUsers();
+            case Capabilities.STORE_LARGE_TRANSACTIONS -> server.store().hasLargeTransactions();
+            case Capabilities.STATE_MACHINE -> server.store().hasApplicationState();
+            default -> false;
+        };
     }
 
     private void checkPeers(List<PeerStatus> peers) {
