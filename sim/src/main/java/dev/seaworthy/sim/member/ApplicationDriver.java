@@ -61,6 +61,7 @@ final class ApplicationDriver {
 
     private long progressNanos;
     private boolean stopped;
+    private boolean isInUse;
 
     ApplicationDriver(MemberCluster cluster, ApplicationCode code) {
         this.cluster = cluster;
@@ -146,7 +147,13 @@ final class ApplicationDriver {
         log.addOrCompare(node, execution, world);
     }
 
+    /** Whether any node has executed a command. */
+    boolean isInUse() {
+        return isInUse;
+    }
+
     private void onFirstExecution(Execution execution) {
+        isInUse = true;
         LogEntry entry = execution.entry();
         ApplicationCommand command = ApplicationCommand.decode(entry.payload());
         boolean isMalformed = command instanceof ApplicationCommand.Submit submit

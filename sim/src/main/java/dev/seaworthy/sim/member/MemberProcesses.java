@@ -160,6 +160,11 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     }
 
     @Override
+    public boolean awaitsFirstUse() {
+        return cluster.application != null && cluster.application.isServed() && !cluster.application.isInUse();
+    }
+
+    @Override
     public long loadNanos(int node) {
         return cluster.node(node).storage.work().lastLoadNanos();
     }

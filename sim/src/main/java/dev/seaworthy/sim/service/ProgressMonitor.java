@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
@@ -95,19 +96,30 @@ final class ProgressMonitor {
             boolean isExact = wasFast && service.isStrict();
             boolean mayPromote = world.outcomes().owesChange(node)
                     && !replicas.oracles().committedConfiguration().learners().isEmpty();
+            long firstUseNanos = firstUseNanos(world.outcomes().owesSince(node));
             service.pending(
                     Obligation.OUTCOME,
-                    List.of(node, world.outcomes().owesSince(node), service.disturbances(node)),
+                    List.of(node, world.outcomes().owesSince(node), service.disturbances(node), firstUseNanos),
                     null,
                     // A replica notices a timeout at its next heartbeat.
                     (isExact
                                     ? 3 * world.scenario().limits().heartbeatNanos() / 2
                                     : TimeBound.ANSWER.nanos(world.scenario()))
-                            + (mayPromote ? DivergenceOracle.promotionNanos(world.scenario()) : 0),
+                            + (mayPromote ? DivergenceOracle.promotionNanos(world.scenario()) : 0)
+                            + firstUseNanos,
                     Sentence.node(node),
                     " has applied its whole log, but owes the outcome of ",
                     world.outcomes().oldestPendingRequest(node));
         }
+    }
+
+    /** Before an application's first command, the leader waits a while for a member that it has not heard from. */
+    private long firstUseNanos(long arrivedNanos) {
+        if (!replicas.awaitsFirstUse() || service.allServe(arrivedNanos)) {
+            return 0;
+        }
+        ServerLimits.Calls limits = world.scenario().server().limits().calls();
+        return limits.capabilityWaitNanos() + limits.pauseNanos();
     }
 
     /** The time that a member gets for loading its snapshot, unless it has done that. */

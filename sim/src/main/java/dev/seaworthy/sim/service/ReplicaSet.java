@@ -44,6 +44,11 @@ public interface ReplicaSet {
         return 0;
     }
 
+    /** Whether its servers have an application that has had no command yet. */
+    default boolean awaitsFirstUse() {
+        return false;
+    }
+
     /** Reports a violation of this group. */
     void report(FailureSignature failure, Object... story);
 }
