@@ -127,9 +127,13 @@ final class Transitions {
         become(leader, reason);
     }
 
-    /** Begins an election timeout. Without a leader, it also allows for voters that are syncing their votes. */
+    /**
+     * Begins an election timeout. While this term's election may be under way, it also allows for voters that are
+     * syncing their votes. A leader, or an entry of this term, shows that the election is over.
+     */
     void resetElectionDeadline() {
-        resetElectionDeadline(state.role.leader() == null ? state.syncAllowanceNanos() : 0);
+        boolean isDecided = state.role.leader() != null || state.log.lastTerm() == state.term();
+        resetElectionDeadline(isDecided ? 0 : state.syncAllowanceNanos());
     }
 
     void resetElectionDeadline(long allowanceNanos) {

@@ -77,6 +77,11 @@ class SlowClusterTest {
 
         assertEquals(RoleName.FOLLOWER, node.core.role());
         assertTimeout(node, MIN, MAX);
+
+        // Nor does its next attempt, because pre-votes need no sync.
+        node.timeOut();
+        assertEquals(RoleName.PRE_CANDIDATE, node.core.role());
+        assertTimeout(node, MIN, MAX);
     }
 
     @Test
