@@ -170,6 +170,11 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     }
 
     @Override
+    public long twoSavesNanos(int node) {
+        return cluster.node(node).storage.work().lastTwoSavesNanos();
+    }
+
+    @Override
     public long firstIndex(int node) {
         return cluster.node(node).storage.firstIndex();
     }

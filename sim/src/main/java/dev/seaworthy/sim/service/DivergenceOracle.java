@@ -115,6 +115,11 @@ public final class DivergenceOracle {
         return source != null && source.differsForGood();
     }
 
+    /** Whether a leader has found that the state of this member differs. */
+    public boolean isReported(Member member) {
+        return reported.stream().anyMatch(it -> it.isOfState() && it.member().equals(member));
+    }
+
     /** Whether a leader has told a replica to halt. */
     public boolean hasHaltedReplica() {
         return reported.stream().anyMatch(it -> it.verdict() == Divergence.Verdict.HALTED);

@@ -81,7 +81,7 @@ final class ProgressMonitor {
                     Obligation.REPLICATION,
                     node,
                     seen.lastIndex(node) + seen.chunks(node),
-                    replicas.rateLimitNanos(leader) + loadNanos(node));
+                    replicas.rateLimitNanos(leader) + loadNanos(node) + correctionNanos(node, leader));
         } else if (world.scenario().hosts() == null
                 && world.outcomes().owesSince(node) != Long.MAX_VALUE
                 && seen.appliedIndex(node) == seen.lastIndex(node)) {
@@ -120,6 +120,13 @@ final class ProgressMonitor {
         }
         ServerLimits.Calls limits = world.scenario().server().limits().calls();
         return limits.capabilityWaitNanos() + limits.pauseNanos();
+    }
+
+    /** A learner that differs gets no entries until its leader has ended the current save, and made a new snapshot. */
+    private long correctionNanos(int node, int leader) {
+        boolean differs = seen.configuration(leader).learners().stream()
+                .anyMatch(it -> it.nodeId() == node && service.divergences().isReported(it));
+        return differs ? replicas.twoSavesNanos(leader) : 0;
     }
 
     /** The time that a member gets for loading its snapshot, unless it has done that. */

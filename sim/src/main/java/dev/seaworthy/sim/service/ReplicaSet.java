@@ -44,6 +44,11 @@ public interface ReplicaSet {
         return 0;
     }
 
+    /** The same for its last two saves of a snapshot. */
+    default long twoSavesNanos(int node) {
+        return 0;
+    }
+
     /** Whether its servers have an application that has had no command yet. */
     default boolean awaitsFirstUse() {
         return false;

@@ -15,6 +15,8 @@ public final class DiskQueue {
     private long stallEndedNanos;
     private long delayNanos;
     private long lastLoadNanos;
+    private long lastSaveNanos;
+    private long previousSaveNanos;
     private int life;
 
     /** An operation in progress, the life of the process that started it, and its continuation. */
@@ -34,7 +36,15 @@ public final class DiskQueue {
     }
 
     public void writeSnapshot(long identity, Runnable then) {
-        schedule(times().snapshotNanos(world.now(), node, identity), identity, then);
+        long doneNanos = times().snapshotNanos(world.now(), node, identity);
+        previousSaveNanos = lastSaveNanos;
+        lastSaveNanos = doneNanos - world.now();
+        schedule(doneNanos, identity, then);
+    }
+
+    /** How long the last two writes of a snapshot take together, or have taken. */
+    public long lastTwoSavesNanos() {
+        return previousSaveNanos + lastSaveNanos;
     }
 
     /** Loading a snapshot takes about as long as writing it. */
