@@ -98,6 +98,8 @@ final class AvailabilityOracle {
             return ofCluster;
         } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
             return "a broken member may run a release without the feature";
+        } else if (call.rejection() == Cause.NO_LEADER && isStalledBySlowness(call.node)) {
+            return "its member is stalled, because the cluster is too slow for its election timeout";
         } else if (call.metBlockedRelay) {
             return "its member relays on a connection that a fault blocks";
         } else if (call.cancelled
@@ -113,6 +115,12 @@ final class AvailabilityOracle {
             return "its timeout is below the bound";
         }
         return call.waitsForOthers() && call.hasTimedOut() ? "it waits for other clients" : null;
+    }
+
+    /** A stall is defined in election timeouts, however slow the disks and links are. */
+    private boolean isStalledBySlowness(int node) {
+        return roundNanos() > cluster.scenario().limits().electionTimeoutMaxNanos()
+                && cluster.replica(node).isStalled();
     }
 
     /** A limit may reject the backup of a database, but must not delay it. */
