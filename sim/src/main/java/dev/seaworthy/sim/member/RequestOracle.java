@@ -106,10 +106,6 @@ final class RequestOracle {
     /** Before the first command of a version, a server waits a while to hear what each member supports. */
     private long boundNanos() {
         ServerSpec server = world.scenario().server();
-        return cluster.service.callNanos()
-                + (server == null
-                        ? 0
-                        : server.limits().calls().capabilityWaitNanos()
-                                + server.limits().calls().pauseNanos());
+        return cluster.service.callNanos() + (server == null ? 0 : server.firstUseNanos());
     }
 }

@@ -146,6 +146,11 @@ public record ServerSpec(
                 null);
     }
 
+    /** For how long the first use of a feature may wait for a member that the leader has not heard from. */
+    public long firstUseNanos() {
+        return limits.calls().capabilityWaitNanos() + limits.calls().pauseNanos();
+    }
+
     /** Whether the queues and budgets are so large that no call needs to be rejected for overload. */
     public boolean hasAmpleCapacity() {
         return limits.calls().waitingMax() >= AMPLE

@@ -56,6 +56,7 @@ public final class DivergenceOracle {
     /** The members that have applied a command. Only their first process can replay differently. */
     private final Set<Member> begun = new TreeSet<>();
 
+    private final Set<Member> uncorrected = new TreeSet<>();
     private long restoredNanos;
 
     /** Whether a voter that differs may have been a majority alone. */
@@ -115,9 +116,9 @@ public final class DivergenceOracle {
         return source != null && source.differsForGood();
     }
 
-    /** Whether a leader has found that the state of this member differs. */
-    public boolean isReported(Member member) {
-        return reported.stream().anyMatch(it -> it.isOfState() && it.member().equals(member));
+    /** Whether a leader may have begun to correct this member, which has loaded no snapshot since. */
+    public boolean awaitsCorrection(Member member) {
+        return uncorrected.contains(member);
     }
 
     /** Whether a leader has told a replica to halt. */
@@ -152,6 +153,7 @@ public final class DivergenceOracle {
     /** The replica of a node has loaded a snapshot. */
     public void onRestored(int node) {
         onRestored();
+        uncorrected.removeIf(it -> it.nodeId() == node);
         if (current.containsKey(node)) {
             current.get(node).mayReplay = false;
             if (!current.get(node).differsInDatabase) {
@@ -184,10 +186,12 @@ public final class DivergenceOracle {
                 }
             }
         }
-        return reported.stream()
+        List<Member> differing = reported.stream()
                 .filter(it -> entry.kind() == EntryKind.NOOP && it.isOfState())
                 .map(Divergence::member)
                 .toList();
+        uncorrected.addAll(differing);
+        return differing;
     }
 
     /** Makes the running replica of a node differ from its next command on. */

@@ -4,7 +4,6 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
@@ -115,17 +114,15 @@ final class ProgressMonitor {
 
     /** Before an application's first command, the leader waits a while for a member that it has not heard from. */
     private long firstUseNanos(long arrivedNanos) {
-        if (!replicas.awaitsFirstUse() || service.allServe(arrivedNanos)) {
-            return 0;
-        }
-        ServerLimits.Calls limits = world.scenario().server().limits().calls();
-        return limits.capabilityWaitNanos() + limits.pauseNanos();
+        return replicas.awaitsFirstUse() && !service.allServe(arrivedNanos)
+                ? world.scenario().server().firstUseNanos()
+                : 0;
     }
 
     /** A learner that differs gets no entries until its leader has ended the current save, and made a new snapshot. */
     private long correctionNanos(int node, int leader) {
         boolean differs = seen.configuration(leader).learners().stream()
-                .anyMatch(it -> it.nodeId() == node && service.divergences().isReported(it));
+                .anyMatch(it -> it.nodeId() == node && service.divergences().awaitsCorrection(it));
         return differs ? replicas.twoSavesNanos(leader) : 0;
     }
 
