@@ -7,8 +7,9 @@ import java.util.List;
  * The faults that a running replica knows of, beyond its consensus state. Immutable.
  *
  * @param stalled whether it knows of committed entries, but has applied none of them for three of the longest election
- *     timeouts. Readiness, status, metrics and open streams all use this measure
- * @param unresponsive if it leads, the members that have not answered it for that long
+ *     timeouts, or for eight commit latencies if that is longer. Readiness, status, metrics and open streams all use
+ *     this measure
+ * @param unresponsive if it leads, the members that have not answered it for three such timeouts
  * @param divergences the members that differ from others, as far as a leader has reported them; may include this one
  * @param splitBrain the members that have notified it that they halt with a split brain, and have been silent since
  * @param cloned the members of which two processes have competed for a connection to it within the last minute

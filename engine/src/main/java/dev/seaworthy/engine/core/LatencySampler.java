@@ -7,6 +7,7 @@ final class LatencySampler {
 
     private long startedNanos;
     private long lastNanos;
+    private long previousNanos;
 
     void onStarted(long number, long nowNanos) {
         if (sample == 0) {
@@ -19,6 +20,7 @@ final class LatencySampler {
     void onCompleted(long number, long nowNanos) {
         if (sample != 0 && sample <= number) {
             sample = 0;
+            previousNanos = lastNanos;
             lastNanos = nowNanos - startedNanos;
         }
     }
@@ -28,18 +30,24 @@ final class LatencySampler {
         return lastNanos;
     }
 
+    /** The shorter of the last two samples, which a single stall does not raise; 0 before the second one. */
+    long lastingNanos() {
+        return Math.min(lastNanos, previousNanos);
+    }
+
     /** Abandons the current sample. See {@link ClocklessCore#encode}. */
     void abandon() {
         sample = 0;
     }
 
     void encode(StateWriter out) {
-        out.writeLong(sample).writeLong(startedNanos).writeLong(lastNanos);
+        out.writeLong(sample).writeLong(startedNanos).writeLong(lastNanos).writeLong(previousNanos);
     }
 
     void decode(StateReader in) {
         sample = in.readLong();
         startedNanos = in.readLong();
         lastNanos = in.readLong();
+        previousNanos = in.readLong();
     }
 }

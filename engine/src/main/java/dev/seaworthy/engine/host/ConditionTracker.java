@@ -17,13 +17,11 @@ import java.util.TreeSet;
  * cause: a link that works in one direction, a full disk, a hung database, a long snapshot. Not thread safe.
  */
 final class ConditionTracker implements ReplicaExtension {
-    /** A stall lasts at least so many of the longest election timeouts, so that an election is none. */
-    private static final int STALL_TIMEOUTS = 3;
-
     /** For how long a clone is reported after it was last seen. */
     private static final long CLONE_NANOS = 60_000_000_000L;
 
     private final ReplicaObserver observer;
+    private final StallTimeout timeout;
     private final TreeSet<Member> splitBrain = new TreeSet<>();
     private final TreeMap<Member, Long> cloneSeenNanos = new TreeMap<>();
     private ExtensionHost host;
@@ -31,14 +29,15 @@ final class ConditionTracker implements ReplicaExtension {
     private long leaderCommit;
     private long steps;
 
-    /** When the replica counts as stalled unless it applies something; {@link Long#MAX_VALUE} if it lacks nothing. */
-    private long deadlineNanos = Long.MAX_VALUE;
+    /** Since when the replica has applied nothing of what it lacks; {@link Long#MAX_VALUE} if it lacks nothing. */
+    private long waitingSinceNanos = Long.MAX_VALUE;
 
     private boolean stalled;
     private List<Divergence> divergences = List.of();
 
-    ConditionTracker(ReplicaObserver observer) {
+    ConditionTracker(ReplicaObserver observer, StallTimeout timeout) {
         this.observer = observer;
+        this.timeout = timeout;
     }
 
     @Override
@@ -74,12 +73,15 @@ final class ConditionTracker implements ReplicaExtension {
     public void afterRun() {
         long before = steps;
         steps = host.replica().parts().applier().steps();
-        if (host.hasApplied(knownCommitIndex())) {
-            deadlineNanos = Long.MAX_VALUE;
-        } else if (steps != before || deadlineNanos == Long.MAX_VALUE) {
-            deadlineNanos = host.now() + timeoutNanos();
+        if (waitingSinceNanos == Long.MAX_VALUE) {
+            timeout.onCaughtUp();
         }
-        boolean isOverdue = host.now() >= deadlineNanos;
+        if (host.hasApplied(knownCommitIndex())) {
+            waitingSinceNanos = Long.MAX_VALUE;
+        } else if (steps != before || waitingSinceNanos == Long.MAX_VALUE) {
+            waitingSinceNanos = host.now();
+        }
+        boolean isOverdue = host.now() >= deadlineNanos();
         if (isOverdue != stalled) {
             stalled = isOverdue;
             if (stalled) {
@@ -91,11 +93,11 @@ final class ConditionTracker implements ReplicaExtension {
 
     @Override
     public long nextDeadlineNanos() {
-        return stalled ? Long.MAX_VALUE : deadlineNanos;
+        return stalled ? Long.MAX_VALUE : deadlineNanos();
     }
 
-    private long timeoutNanos() {
-        return STALL_TIMEOUTS * host.limits().electionTimeoutMaxNanos();
+    private long deadlineNanos() {
+        return waitingSinceNanos == Long.MAX_VALUE ? Long.MAX_VALUE : waitingSinceNanos + timeout.nanos();
     }
 
     long knownCommitIndex() {
@@ -118,7 +120,7 @@ final class ConditionTracker implements ReplicaExtension {
 
     ReplicaCondition condition(Status status) {
         List<Member> unresponsive = status.peers().stream()
-                .filter(peer -> peer.contactNanos() < host.now() - timeoutNanos())
+                .filter(peer -> peer.contactNanos() < host.now() - timeout.usualNanos())
                 .map(PeerStatus::member)
                 .toList();
         List<Member> cloned = cloneSeenNanos.keySet().stream()

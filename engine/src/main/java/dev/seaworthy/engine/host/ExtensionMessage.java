@@ -66,6 +66,8 @@ public enum ExtensionMessage {
     STALL_PROBE_REPLY,
     /** The sender has halted, because the members do not share one history. */
     SPLIT_BRAIN_NOTICE,
+    /** A leader whose commits are slow reports how long they take. */
+    COMMIT_LATENCY,
     /** Stands for every message of a newer release. It is never sent, and stays last. */
     UNKNOWN;
 

@@ -51,6 +51,7 @@ public final class Replica {
     private final FullDiskPolicy fullDisks;
     private final FeatureNegotiator features;
     private final RollbackDetector rollbacks;
+    private final StallTimeout stallTimeout = new StallTimeout();
     private final ConditionTracker conditions;
     private final FitnessReporter fitness = new FitnessReporter();
     private final LeadershipEvents leadership;
@@ -77,7 +78,7 @@ public final class Replica {
         fullDisks = new FullDiskPolicy(ports.store(), List.copyOf(extensions));
         features = FeatureNegotiator.among(extensions);
         rollbacks = new RollbackDetector(ports.observer());
-        conditions = new ConditionTracker(ports.observer());
+        conditions = new ConditionTracker(ports.observer(), stallTimeout);
         SlowLeaderDetector slowLeaders = new SlowLeaderDetector();
         // The negotiator is last, so that it sends the requests that the others cause in the same run.
         this.extensions = Stream.concat(
@@ -90,6 +91,7 @@ public final class Replica {
                                 new ElectionProbes(),
                                 new DurableHalts(),
                                 rollbacks,
+                                stallTimeout,
                                 conditions,
                                 features))
                 .toList();
@@ -341,6 +343,11 @@ public final class Replica {
     /** The same as {@link ReplicaCondition#stalled}, in constant time. */
     public boolean isStalled() {
         return conditions.isStalled();
+    }
+
+    /** For how long it must now have applied nothing to count as {@linkplain #isStalled stalled}, in nanoseconds. */
+    public long stallTimeoutNanos() {
+        return stallTimeout.nanos();
     }
 
     /** The capabilities that this replica's frames announce. */

@@ -38,6 +38,7 @@ final class NodeTransport implements Transport {
             ExtensionMessage.ELECTION_PROBE_REPLY,
             ExtensionMessage.STALL_PROBE,
             ExtensionMessage.STALL_PROBE_REPLY,
+            ExtensionMessage.COMMIT_LATENCY,
             ExtensionMessage.DIGEST_REPORT);
 
     private record Outgoing(

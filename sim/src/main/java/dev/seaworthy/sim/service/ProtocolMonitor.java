@@ -97,7 +97,7 @@ public final class ProtocolMonitor implements ReplicaObserver {
         progress = owner.service().monitor();
         progress.onApplied(node, 0);
         clock = world.machine(node).clock();
-        stalls = new StallOracle(node, world.timeoutNanos(), clock.now(), sink);
+        stalls = new StallOracle(node, world.timeoutNanos(), clock.now(), owner.service().slowCommits, sink);
         tracer = world.isTraced()
                 ? new ReplicaTracer(node, owner::emit, owner::replica, owner.frameNumbers())
                 : ReplicaObserver.NONE;

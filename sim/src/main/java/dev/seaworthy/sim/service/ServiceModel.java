@@ -94,6 +94,8 @@ public final class ServiceModel {
 
     public final ForwardingLosses forwardingLosses = new ForwardingLosses();
 
+    final SlowCommits slowCommits = new SlowCommits();
+
     /** Since when that holds for a majority. */
     private long sinceNanos = NEVER;
 

@@ -98,8 +98,6 @@ final class AvailabilityOracle {
             return ofCluster;
         } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
             return "a broken member may run a release without the feature";
-        } else if (call.rejection() == Cause.NO_LEADER && isStalledBySlowness(call.node)) {
-            return "its member is stalled, because the cluster is too slow for its election timeout";
         } else if (call.metBlockedRelay) {
             return "its member relays on a connection that a fault blocks";
         } else if (call.cancelled
@@ -115,12 +113,6 @@ final class AvailabilityOracle {
             return "its timeout is below the bound";
         }
         return call.waitsForOthers() && call.hasTimedOut() ? "it waits for other clients" : null;
-    }
-
-    /** A stall is defined in election timeouts, however slow the disks and links are. */
-    private boolean isStalledBySlowness(int node) {
-        return roundNanos() > cluster.scenario().limits().electionTimeoutMaxNanos()
-                && cluster.replica(node).isStalled();
     }
 
     /** A limit may reject the backup of a database, but must not delay it. */
@@ -249,11 +241,10 @@ final class AvailabilityOracle {
     }
 
     private long capabilityWaitNanos(CallRecord<?> call) {
-        ServerLimits.Calls limits = cluster.spec().limits().calls();
         // A call that waits for an unheard member can fill a small window.
         boolean mayQueue =
                 isForwarded(call) && cluster.spec().limits().forwarding().windowBytes() < ServerSpec.AMPLE;
-        return mayBeFirstUse(call) || mayQueue ? limits.capabilityWaitNanos() + limits.pauseNanos() : 0;
+        return mayBeFirstUse(call) || mayQueue ? cluster.spec().firstUseNanos() : 0;
     }
 
     /** Before the first use of a feature, the leader waits a while to hear which release each member runs. */
