@@ -48,13 +48,8 @@ public final class ProbeMonitor {
 
     private void check(int node, ProcessHealth health) {
         String defect = defectToReport(node);
-        // In the slow profile, writes or round trips take so long that disks or replicas are rightly called stalled.
         boolean serves = processes.mustServe(
-                        node,
-                        readyNanos[node] > world.now() - world.disturbances().healthyNanos(node))
-                && world.scenario().disk().syncMinNanos()
-                        <= world.scenario().limits().heartbeatNanos()
-                && 2 * world.scenario().network().delayMinNanos() <= world.timeoutNanos();
+                node, readyNanos[node] > world.now() - world.disturbances().healthyNanos(node));
         readyNanos[node] = serves ? world.now() : readyNanos[node];
         if (!world.judges(Check.HEALTH_IS_TRUE, serves || defect != null ? null : "either answer may be true")) {
             return;

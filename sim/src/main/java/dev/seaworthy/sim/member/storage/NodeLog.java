@@ -16,7 +16,7 @@ public interface NodeLog extends LogStore {
         return 0;
     }
 
-    /** For how long its oldest pending write has waited, by the node's clock. */
+    /** For how long its oldest pending write has waited, in virtual time as the storage measures it. */
     default long waitedNanos() {
         return 0;
     }

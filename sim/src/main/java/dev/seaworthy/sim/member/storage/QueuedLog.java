@@ -26,13 +26,16 @@ import java.util.function.Consumer;
  */
 final class QueuedLog implements NodeLog {
 
+    /** When a write was submitted, by the replica's clock and by the storage's. */
+    private record Submission(long localNanos, long virtualNanos) {}
+
     private final StorageOwner node;
     private final World world;
     private final NodeStorage storage;
     private final LogDevice device;
     private final MemberLog log;
     private final MarkOracle marks;
-    private final ArrayDeque<Long> submittedNanos = new ArrayDeque<>();
+    private final ArrayDeque<Submission> submitted = new ArrayDeque<>();
     private final ArrayDeque<StorageResult> results = new ArrayDeque<>();
 
     /** Schedules the end of the job that is being started; null unless that is a read or a write of entries. */
@@ -42,8 +45,8 @@ final class QueuedLog implements NodeLog {
     private boolean running;
     private int syncingWrites;
 
-    /** When the first of those was submitted. */
-    private long syncingSinceNanos;
+    /** The first of those. */
+    private Submission syncing;
 
     private long timerNanos = Long.MAX_VALUE;
 
@@ -77,15 +80,13 @@ final class QueuedLog implements NodeLog {
 
     @Override
     public int pendingWrites() {
-        return submittedNanos.size() + syncingWrites;
+        return submitted.size() + syncingWrites;
     }
 
     @Override
     public long waitedNanos() {
-        if (syncingWrites > 0) {
-            return node.localNow() - syncingSinceNanos;
-        }
-        return submittedNanos.isEmpty() ? 0 : node.localNow() - submittedNanos.element();
+        Submission oldest = syncingWrites > 0 ? syncing : submitted.peek();
+        return oldest == null ? 0 : world.now() - oldest.virtualNanos();
     }
 
     @Override
@@ -96,7 +97,7 @@ final class QueuedLog implements NodeLog {
     @Override
     public void submit(StorageBatch batch) {
         device.onSubmitted(batch);
-        submittedNanos.add(node.localNow());
+        submitted.add(new Submission(node.localNow(), world.now()));
         request(() -> log.submit(batch));
     }
 
@@ -217,11 +218,11 @@ final class QueuedLog implements NodeLog {
                 throw e;
             }
             syncingWrites = batches;
-            syncingSinceNanos = submittedNanos.element();
+            syncing = submitted.element();
             for (int i = 0; i < batches; i++) {
-                submittedNanos.remove();
+                submitted.remove();
             }
-            latency = end -> device.sync(merged, syncingSinceNanos, end);
+            latency = end -> device.sync(merged, syncing.localNanos(), end);
         }
 
         @Override
