@@ -43,6 +43,7 @@ final class QueuedLog implements NodeLog {
 
     private FaultKind errorKind;
     private boolean running;
+    private long jobStartedNanos;
     private int syncingWrites;
 
     /** The first of those. */
@@ -86,7 +87,9 @@ final class QueuedLog implements NodeLog {
     @Override
     public long waitedNanos() {
         Submission oldest = syncingWrites > 0 ? syncing : submitted.peek();
-        return oldest == null ? 0 : world.now() - oldest.virtualNanos();
+        // The job may be the sync of a mark, which the replica has not submitted.
+        long sinceNanos = running ? jobStartedNanos : world.now();
+        return world.now() - (oldest == null ? sinceNanos : Math.min(sinceNanos, oldest.virtualNanos()));
     }
 
     @Override
@@ -182,6 +185,7 @@ final class QueuedLog implements NodeLog {
             return;
         }
         running = true;
+        jobStartedNanos = world.now();
         latency = null;
         errorKind = FaultKind.WRITE_ERROR;
         long syncsBefore = storage.disk().requestedSyncs();
