@@ -114,6 +114,7 @@ class SweepCommandsTest {
                 "member-repair:33504497",
                 "joint-repair:33502560",
                 "joint-repair:1340200:no-descriptor:357",
+                "host-repair:36002519",
                 "member-repair:1503",
                 "member-repair:3129",
                 "host-repair:29500834",

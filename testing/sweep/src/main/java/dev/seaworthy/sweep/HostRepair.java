@@ -50,6 +50,9 @@ final class HostRepair implements Trial {
     /** Whether the data is moved to a new cluster. */
     private boolean isEvacuated;
 
+    /** Whether the advice is to use another copy, because nothing is left of this one. */
+    private boolean isGivenUp;
+
     private HostRepair(HostHistory history, Damage damage, List<Long> lost, Random random) {
         this.history = history;
         this.damage = damage;
@@ -83,7 +86,7 @@ final class HostRepair implements Trial {
         Directories.create(folder);
         try {
             isEvacuated = isEvacuated || !repairInPlace(files, folder);
-            if (isEvacuated) {
+            if (isEvacuated && !isGivenUp) {
                 evacuate(files);
             }
         } finally {
@@ -135,10 +138,18 @@ final class HostRepair implements Trial {
         requireNoFault(files, cluster.runs(1));
         if (!cluster.runs(1)) {
             try (Salvage salvage = Salvage.ofStopped(data)) {
-                assertEquals(new Remedy.SaveAndRestore(data, true), salvage.remedy(), refusal);
+                isGivenUp = salvage.remedy() instanceof Remedy.UseOtherCopy && !hasIntactValues();
+                if (!isGivenUp) {
+                    assertEquals(new Remedy.SaveAndRestore(data, true), salvage.remedy(), refusal);
+                }
             }
         }
         return cluster.runs(1);
+    }
+
+    private boolean hasIntactValues() {
+        return history.groups().written().keySet().stream()
+                .anyMatch(groupId -> damage.intactCount(SweptCluster.seriesOf(groupId)) > 0);
     }
 
     /** After an error of the disk, the operator corrects that, and begins again. */
@@ -250,6 +261,9 @@ final class HostRepair implements Trial {
 
     @Override
     public void check(SimFileSystem files) {
+        if (isGivenUp) {
+            return;
+        }
         SweptCluster cluster = startAll(files);
         history.groups().written().forEach((groupId, written) -> {
             // A replica that was never repaired cannot know of a wrong bit that its database does not report.
