@@ -68,4 +68,9 @@ public final class LeadershipEvents {
     public long usualDeadlineNanos() {
         return state.role.leader() == null ? state.backoff.usualDeadlineNanos() : Long.MAX_VALUE;
     }
+
+    /** How long each of this leader's last two measured commits has taken at least; 0 if it does not lead. */
+    public long lastingCommitLatencyNanos() {
+        return state.role instanceof Leader leader ? leader.commitLatency.lastingNanos() : 0;
+    }
 }

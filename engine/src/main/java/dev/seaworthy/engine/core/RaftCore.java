@@ -434,13 +434,6 @@ public final class RaftCore {
         return state.limits().electionTimeoutMaxNanos() + state.quorumAllowanceNanos();
     }
 
-    /**
-     * How long each of this leader's last two measured commits took at least, in nanoseconds; 0 if it does not lead.
-     */
-    public long lastingCommitLatencyNanos() {
-        return state.role instanceof Leader leader ? leader.commitLatency.lastingNanos() : 0;
-    }
-
     /** How long a sync of another member may take, judged by this replica's last one, in nanoseconds; 0 if fast. */
     public long syncAllowanceNanos() {
         return state.syncAllowanceNanos();

@@ -100,6 +100,10 @@ final class ConditionTracker implements ReplicaExtension {
         return waitingSinceNanos == Long.MAX_VALUE ? Long.MAX_VALUE : waitingSinceNanos + timeout.nanos();
     }
 
+    long timeoutNanos() {
+        return timeout.nanos();
+    }
+
     long knownCommitIndex() {
         return Math.max(leaderCommit, host.core().commitIndex());
     }

@@ -345,11 +345,6 @@ public final class Replica {
         return conditions.isStalled();
     }
 
-    /** For how long it must now have applied nothing to count as {@linkplain #isStalled stalled}, in nanoseconds. */
-    public long stallTimeoutNanos() {
-        return stallTimeout.nanos();
-    }
-
     /** The capabilities that this replica's frames announce. */
     public int capabilities() {
         return options.core().capabilities();

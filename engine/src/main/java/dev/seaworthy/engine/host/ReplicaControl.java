@@ -140,4 +140,9 @@ public final class ReplicaControl {
     public void onClone(Member member) {
         execute(() -> replica.conditions().onClone(member));
     }
+
+    /** For how long the replica must now have applied nothing to count as stalled. */
+    public long stallTimeoutNanos() {
+        return replica.conditions().timeoutNanos();
+    }
 }

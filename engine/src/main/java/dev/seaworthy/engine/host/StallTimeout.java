@@ -67,7 +67,7 @@ final class StallTimeout implements ReplicaExtension {
     @Override
     public void afterRun() {
         RaftCore core = host.core();
-        long measuredNanos = core.lastingCommitLatencyNanos();
+        long measuredNanos = host.replica().leadership().lastingCommitLatencyNanos();
         boolean hasCommitted = core.commitIndex() > commitIndex;
         commitIndex = core.commitIndex();
         if (measuredNanos <= usualNanos() / COMMIT_LATENCIES) {

@@ -75,6 +75,6 @@ class StallTimeoutTest {
         cluster.run(ROUND_TRIP_MILLIS);
 
         assertEquals(cluster.firstTerm, cluster.term());
-        assertEquals(USUAL_MILLIS * MILLI, cluster.node(3).stallTimeoutNanos());
+        assertEquals(USUAL_MILLIS * MILLI, cluster.node(3).conditions().timeoutNanos());
     }
 }

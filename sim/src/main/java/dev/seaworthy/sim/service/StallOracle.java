@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
@@ -57,7 +58,7 @@ public final class StallOracle {
         measureCommits(replica.core(), nowNanos);
         long usualNanos = TimeBound.RETRIES.units() * timeoutNanos;
         long allowedNanos = Math.max(usualNanos, COMMIT_LATENCIES * slowCommits.repeatedNanos());
-        long dueNanos = Math.min(replica.stallTimeoutNanos(), allowedNanos);
+        long dueNanos = Math.min(new ReplicaControl(replica).stallTimeoutNanos(), allowedNanos);
         // A replica with a damaged database lacks its state from its start on, and not only from its first turn.
         appliedNanos = appliedIndex < 0 || replica.appliedIndex() == appliedIndex ? appliedNanos : nowNanos;
         appliedIndex = replica.appliedIndex();
