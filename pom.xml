@@ -77,7 +77,6 @@
         <bcrypt.version>7.2.1</bcrypt.version>
         <picocli.version>4.7.7</picocli.version>
         <snakeyaml.version>3.2</snakeyaml.version>
-        <diffutils.version>4.18</diffutils.version>
         <jacoco.version>0.8.16</jacoco.version>
         <!-- The one that JaCoCo brings. -->
         <asm.version>9.11.1</asm.version>
@@ -282,11 +281,6 @@
                 <groupId>org.jacoco</groupId>
                 <artifactId>org.jacoco.core</artifactId>
                 <version>${jacoco.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.github.java-diff-utils</groupId>
-                <artifactId>java-diff-utils</artifactId>
-                <version>${diffutils.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.junit</groupId>

@@ -115,15 +115,10 @@ class ExplanationTest {
                 # breaks: a job does not throw
                 # source: this test
                 # shows: a call fails
-                diff --git a/%1$s b/%1$s
-                --- a/%1$s
-                +++ b/%1$s
-                @@ -78,2 +78,2 @@
-                             try {
-                -                result = work.get();
-                +                result = java.util.List.<T>of().iterator().next();
-                """.formatted(
-                        "server/core/src/main/java/dev/seaworthy/server/call/JobQueue.java"));
+                @@ JobQueue
+                -result = work.get();
+                +result = java.util.List.<T>of().iterator().next();
+                """);
         String output = Evidence.withStory(TracedRun.of(
                 new PatchedRunner(PatchedBuild.of(ZooPatch.read(patch), HOME)), ScenarioJson.read(recorded("141"))));
         assertTrue(output.contains("Caused by: java.util.NoSuchElementException"), output);

@@ -23,16 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
 class ZooCommandTest {
-    private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
-    private static final String QUORUM = "engine/src/main/java/dev/seaworthy/engine/core/Quorum.java";
-    private static final String REPLICA = "engine/src/main/java/dev/seaworthy/engine/host/Replica.java";
-
     @TempDir
     private Path zoo;
 
     @Test
     void bugIsFoundAndItsRowReportsTheEffort() throws IOException {
-        patch("001-anyone-is-a-majority.patch", QUORUM, "voters / 2 + 1", "1");
+        patch("001-anyone-is-a-majority.patch", "Quorum", "voters / 2 + 1", "1");
         Shell.Outcome table = run("--seeds", "50").expect(0);
         assertTrue(
                 table.out().matches("(?s)bug +property +seed +seeds +CPU s\\Ranyone-is-a-majority +\\w+ .*"),
@@ -52,7 +48,7 @@ class ZooCommandTest {
 
     @Test
     void tableReportsRandomFaultEffortAndShrunkScenarioSize() throws IOException {
-        patch("001-anyone-is-a-majority.patch", QUORUM, "voters / 2 + 1", "1");
+        patch("001-anyone-is-a-majority.patch", "Quorum", "voters / 2 + 1", "1");
         Path corpus = Files.createDirectory(zoo.resolve("corpus"));
         Shell.Outcome table = run("--seeds", "50", "--random", "--table", "--corpus", corpus.toString())
                 .expect(0);
@@ -85,7 +81,7 @@ class ZooCommandTest {
 
     @Test
     void steeringIsComparedFromTheSameSeedOn() throws IOException {
-        patch("001-anyone-is-a-majority.patch", QUORUM, "voters / 2 + 1", "1");
+        patch("001-anyone-is-a-majority.patch", "Quorum", "voters / 2 + 1", "1");
 
         JsonNode bug =
                 run("--from", "500", "--steer", "--json").expect(0).json().at("/bugs/0");
@@ -99,7 +95,7 @@ class ZooCommandTest {
 
     @Test
     void harmlessPatchIsNotFoundAndExitsWithOne() throws IOException {
-        patch("001-harmless.patch", QUORUM, "voters / 2 + 1", "1 + voters / 2");
+        patch("001-harmless.patch", "Quorum", "voters / 2 + 1", "1 + voters / 2");
         JsonNode bug = run("--seeds", "3", "--json").expect(1).json().at("/bugs/0");
         assertEquals(false, bug.get("found").asBoolean());
         assertTrue(bug.get("property").isNull() && bug.get("seed").isNull(), bug::toString);
@@ -110,7 +106,7 @@ class ZooCommandTest {
 
     @Test
     void searchEndsWithItsProcessorTime() throws IOException {
-        patch("001-harmless.patch", QUORUM, "voters / 2 + 1", "1 + voters / 2");
+        patch("001-harmless.patch", "Quorum", "voters / 2 + 1", "1 + voters / 2");
 
         JsonNode bug = run("--time", "1ms", "--json").expect(1).json().at("/bugs/0");
 
@@ -120,35 +116,34 @@ class ZooCommandTest {
     @Test
     void exceptionInTheBrokenCodeCountsAsFound() throws IOException {
         String thrown = "if (voters > 0) { throw new IllegalStateException(\"planted\"); } return 1";
-        patch("001-throws.patch", QUORUM, "return voters / 2 + 1", thrown);
+        patch("001-throws.patch", "Quorum", "return voters / 2 + 1", thrown);
         JsonNode bug = run("--json").expect(0).json().at("/bugs/0");
         assertEquals("Crash", bug.get("property").asText());
         assertEquals(1, bug.get("seed").asLong());
     }
 
     @Test
-    void aPatchThatDoesNotApplyIsBadInputAndNamesFileAndHunk() throws IOException {
-        Path file = patch("001-stale.patch", QUORUM, "voters / 2 + 1", "voters");
-        Files.writeString(file, Files.readString(file).replace("static int majority", "static int plurality"));
-        assertBadInput("001-stale.patch: hunk 1 does not match " + QUORUM);
+    void aPatchThatDoesNotApplyIsBadInputAndNamesClassAndText() throws IOException {
+        patch("001-stale.patch", "Quorum", "voters / 2 + 2", "voters");
+        assertBadInput("001-stale.patch: expected once in Quorum, but found 0 times: voters / 2 + 2");
     }
 
     @Test
     void aPatchThatDoesNotCompileIsBadInput() throws IOException {
-        patch("001-typo.patch", QUORUM, "voters / 2 + 1", "voters / 2 + one");
+        patch("001-typo.patch", "Quorum", "voters / 2 + 1", "voters / 2 + one");
         assertBadInput("001-typo.patch does not compile:");
     }
 
     @Test
     void patchThatDoesNotFitTheSimulatorIsBadInputAndNotAFinding() throws IOException {
-        patch("001-renames.patch", REPLICA, "public long refusedFrames()", "public long framesRefused()");
+        patch("001-renames.patch", "Replica", "public long refusedFrames()", "public long framesRefused()");
         assertBadInput("001-renames.patch changes what other modules were compiled against");
     }
 
     @Test
     void onlyChoosesByNameNumberOrFile() throws Exception {
-        ZooPatch one = ZooPatch.read(patch("001-one.patch", QUORUM, "voters / 2 + 1", "1 + voters / 2"));
-        ZooPatch two = ZooPatch.read(patch("002-two.patch", QUORUM, "voters / 2 + 1", "1 + voters / 2"));
+        ZooPatch one = ZooPatch.read(patch("001-one.patch", "Quorum", "voters / 2 + 1", "1 + voters / 2"));
+        ZooPatch two = ZooPatch.read(patch("002-two.patch", "Quorum", "voters / 2 + 1", "1 + voters / 2"));
         for (String name : new String[] {"two", "2", "002", "002-two", "002-two.patch"}) {
             assertTrue(ZooFolder.isCalled(two, name), name);
             assertFalse(ZooFolder.isCalled(one, name), name);
@@ -184,8 +179,8 @@ class ZooCommandTest {
         assertEquals(1, outcome.err().lines().count(), outcome.err());
     }
 
-    private Path patch(String name, String path, String old, String replacement) throws IOException {
-        return PatchFiles.write(zoo, name, HOME, path, old, replacement);
+    private Path patch(String name, String className, String old, String replacement) throws IOException {
+        return PatchFiles.write(zoo, name, className, old, replacement);
     }
 
     private Shell.Outcome run(String... options) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.zoo.PatchableSources;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooFolder;
 import dev.seaworthy.zoo.ZooPatch;
@@ -23,15 +24,17 @@ class ZooFilesTest {
     private static final List<ZooPatch> PATCHES = ZooOption.select(HOME.resolve(ZooFolder.PATCHES), List.of());
 
     @Test
-    void everyPatchHasAHeaderAndApplies() throws ZooPatchException {
-        for (ZooPatch patch : PATCHES) {
+    void everyPatchHasAHeaderAndApplies() throws IOException, ZooPatchException {
+        PatchableSources sources = new PatchableSources(HOME);
+        List<ZooPatch> missed = ZooFolder.patches(HOME.resolve("testing/zoo/missed"));
+        for (ZooPatch patch : Stream.concat(PATCHES.stream(), missed.stream()).toList()) {
             assertEquals(
                     patch.name() + ".patch",
                     patch.file().getFileName().toString().substring(4));
             for (String value : List.of(patch.breaks(), patch.source(), patch.shows())) {
                 assertNotEquals(ZooPatch.UNSPECIFIED, value, patch.file() + " lacks a line of its header");
             }
-            assertFalse(patch.apply(HOME).isEmpty());
+            assertFalse(patch.apply(sources).isEmpty());
         }
     }
 

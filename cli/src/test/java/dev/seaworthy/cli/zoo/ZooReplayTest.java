@@ -119,8 +119,7 @@ class ZooReplayTest {
         PatchFiles.write(
                 checkout.resolve(ZooFolder.PATCHES),
                 "001-" + BUG + ".patch",
-                HOME,
-                "engine/src/main/java/dev/seaworthy/engine/core/Quorum.java",
+                "Quorum",
                 "voters / 2 + 1",
                 "1 + voters / 2");
 

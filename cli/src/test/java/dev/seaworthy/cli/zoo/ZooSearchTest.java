@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ZooSearchTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
-    private static final String QUORUM = "engine/src/main/java/dev/seaworthy/engine/core/Quorum.java";
     private static final Runs SPOILS_THREE = (scenario, trace) ->
             scenario.seed() <= 3 ? Optional.of(new Violation("Flaky", "always", 1)) : Optional.empty();
 
@@ -44,7 +43,7 @@ class ZooSearchTest {
     @Test
     void seedThatAlsoFailsOnUnpatchedCodeProvesNothing() throws Exception {
         String thrown = "if (voters > 0) { throw new IllegalStateException(\"planted\"); } return 1";
-        Path file = PatchFiles.write(zoo, "001-throws.patch", HOME, QUORUM, "return voters / 2 + 1", thrown);
+        Path file = PatchFiles.write(zoo, "001-throws.patch", "Quorum", "return voters / 2 + 1", thrown);
         PatchedBuild build = PatchedBuild.of(ZooPatch.read(file), HOME);
         ZooResult found =
                 new ZooSearch(ZooSearchTest::scenario, SPOILS_THREE, 10).hunt(build.patch(), new PatchedRunner(build));
@@ -71,7 +70,7 @@ class ZooSearchTest {
     @Test
     void aRunThatNeverEndsShowsTheBug() throws Exception {
         String endless = "while (voters > 0) { java.util.concurrent.locks.LockSupport.park(); } return 1";
-        Path file = PatchFiles.write(zoo, "001-loops.patch", HOME, QUORUM, "return voters / 2 + 1", endless);
+        Path file = PatchFiles.write(zoo, "001-loops.patch", "Quorum", "return voters / 2 + 1", endless);
         PatchedBuild build = PatchedBuild.of(ZooPatch.read(file), HOME);
         ZooResult found = new ZooSearch(
                         ZooSearchTest::scenario,

@@ -39,12 +39,14 @@ public final class PatchCompiler implements AutoCloseable {
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final Path home;
+    private final PatchableSources patchable;
     /** Reused, because indexing the jars of the class path takes longer than compiling a source. */
     private final Queue<StandardJavaFileManager> idleFileManagers = new ConcurrentLinkedQueue<>();
 
     /** A compiler for changes to the checkout in {@code home}. */
     public PatchCompiler(Path home) {
         this.home = home;
+        patchable = new PatchableSources(home);
     }
 
     /**
@@ -53,7 +55,7 @@ public final class PatchCompiler implements AutoCloseable {
      * @throws ZooPatchException if the patch does not apply or does not compile
      */
     public PatchedBuild compile(ZooPatch patch) throws ZooPatchException {
-        return new PatchedBuild(patch, compile(patch.file().toString(), patch.apply(home)));
+        return new PatchedBuild(patch, compile(patch.file().toString(), patch.apply(patchable)));
     }
 
     /**

@@ -28,7 +28,10 @@ public record PatchedBuild(ZooPatch patch, SortedMap<String, byte[]> classes) {
     /** Whether only the bodies of methods have changed. Otherwise, the whole module has been compiled. */
     boolean changesOnlyMethods() {
         return classes.keySet().stream().filter(name -> name.indexOf('$') < 0).count()
-                <= patch.diff().getFiles().size();
+                <= patch.replacements().stream()
+                        .map(Replacement::className)
+                        .distinct()
+                        .count();
     }
 
     /** Writes classes, given by binary name, to a folder for the class path. */

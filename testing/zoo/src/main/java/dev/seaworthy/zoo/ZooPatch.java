@@ -1,32 +1,34 @@
 package dev.seaworthy.zoo;
 
-import com.github.difflib.patch.AbstractDelta;
-import com.github.difflib.patch.Chunk;
-import com.github.difflib.unifieddiff.UnifiedDiff;
-import com.github.difflib.unifieddiff.UnifiedDiffFile;
-import com.github.difflib.unifieddiff.UnifiedDiffReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * A bug as a difference to our sources. The file is named {@code NNN-name.patch}; it begins with a header and then is a
- * unified diff with paths from the project's folder. The header has a line {@code # key: value} for each of the keys
- * name, breaks, source and shows; a comment indented by two spaces or more continues the value above it. A patch
- * without it is called what its file is called.
+ * A bug as replacements of text in our sources. The file is named {@code NNN-name.patch}:
+ *
+ * <pre>{@code
+ * # name: quorum-is-half
+ * # breaks: any two majorities have a voter in common
+ * @@ Quorum
+ * -return voters / 2 + 1;
+ * +return voters / 2;
+ * }</pre>
+ *
+ * <p>The header has a line {@code # key: value} for each of the keys name, breaks, source and shows; a comment indented
+ * by two spaces or more continues the value above it. A patch without it is called what its file is called.
+ *
+ * <p>Each replacement begins with the simple name of a top-level class. Lines with {@code -} are the old text, lines
+ * with {@code +} the new text, and lines that begin with a space belong to both. The old text must occur exactly once
+ * in the classes of that name, after the replacements above it. White space is ignored, so a patch still applies after
+ * its class has moved or its code has been indented or wrapped. The output of {@code git diff} is a patch, too.
  *
  * @param file where it was read
  * @param name what it is called
@@ -34,28 +36,25 @@ import java.util.stream.Collectors;
  * @param source where the bug was seen in the real world
  * @param shows how it shows itself
  * @param needsGroups whether the header has {@code simulation: groups}, because only hosts with many groups show it
- * @param diff the difference
+ * @param replacements in the order in which they are applied
  */
 public record ZooPatch(
-        Path file, String name, String breaks, String source, String shows, boolean needsGroups, UnifiedDiff diff) {
+        Path file,
+        String name,
+        String breaks,
+        String source,
+        String shows,
+        boolean needsGroups,
+        List<Replacement> replacements) {
     private static final Pattern FILE_NAME = Pattern.compile("(?:\\d+-)?(.+)\\.patch");
     private static final Pattern HEADER = Pattern.compile("#?\\s*([A-Za-z]+):\\s*(\\S.*)");
     private static final Pattern CONTINUATION = Pattern.compile("#\\s{2,}(\\S.*)");
-    private static final Pattern TARGET = Pattern.compile(SourceFolders.PATCHABLE.stream()
-            .map(SourceFolders::sources)
-            .collect(Collectors.joining("|", "(", ")/[\\w/]+\\.java")));
-    /** The library logs what it also throws. Referenced here, because an unreferenced logger loses its level. */
-    private static final Logger LIBRARY_LOG = Logger.getLogger(UnifiedDiffReader.class.getName());
-
-    private static final Pattern DIFF = Pattern.compile("diff |--- ");
+    private static final Pattern BODY = Pattern.compile("@@|diff |--- ");
+    private static final Pattern CLASS = Pattern.compile("(?:@@ |\\+\\+\\+ .*/)(\\w+)(?:\\.java.*|\\s*)");
     private static final List<String> KEYS = List.of("name", "breaks", "source", "shows", "simulation");
 
     /** What a patch without a header says of itself. */
     public static final String UNSPECIFIED = "not said";
-
-    static {
-        LIBRARY_LOG.setLevel(Level.OFF);
-    }
 
     /**
      * The patch in a file.
@@ -82,15 +81,18 @@ public record ZooPatch(
                 header.getOrDefault("source", UNSPECIFIED),
                 header.getOrDefault("shows", UNSPECIFIED),
                 "groups".equals(header.get("simulation")),
-                diff(file, text));
+                replacements(file, text));
     }
 
-    /** What stands before the diff: our keys and their values; whatever else is written there is left to its reader. */
+    /**
+     * What stands before the replacements: our keys and their values; whatever else is written there is left to its
+     * reader.
+     */
     private static TreeMap<String, String> header(String text) {
         TreeMap<String, String> header = new TreeMap<>();
         String last = null;
         for (String line :
-                text.lines().takeWhile(line -> !DIFF.matcher(line).lookingAt()).toList()) {
+                text.lines().takeWhile(line -> !BODY.matcher(line).lookingAt()).toList()) {
             Matcher entry = HEADER.matcher(line);
             Matcher continuation = CONTINUATION.matcher(line);
             if (entry.matches() && KEYS.contains(entry.group(1).toLowerCase(Locale.ROOT))) {
@@ -105,99 +107,59 @@ public record ZooPatch(
         return header;
     }
 
-    private static UnifiedDiff diff(Path file, String text) throws ZooPatchException {
-        UnifiedDiff diff;
-        try {
-            diff = UnifiedDiffReader.parseUnifiedDiff(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException | RuntimeException malformed) {
-            throw new ZooPatchException(file + ": not a unified diff: " + malformed.getMessage(), malformed);
-        }
-        if (diff.getFiles().isEmpty()) {
-            throw new ZooPatchException(file + ": there is no diff in it");
-        }
-        for (UnifiedDiffFile change : diff.getFiles()) {
-            String path = change.getFromFile();
-            if (path == null || !TARGET.matcher(path).matches() || !path.equals(change.getToFile())) {
-                throw new ZooPatchException(file + ": it changes '" + path
-                        + "'; expected a source of engine, storage, kv, typed, server/core, server/service"
-                        + " or client/core that stays where it is");
+    private static List<Replacement> replacements(Path file, String text) throws ZooPatchException {
+        List<Replacement> replacements = new ArrayList<>();
+        String className = null;
+        for (String line :
+                text.lines().dropWhile(line -> !BODY.matcher(line).lookingAt()).toList()) {
+            Matcher named = CLASS.matcher(line);
+            className = named.matches() ? named.group(1) : className;
+            if (line.isBlank() || line.matches("(diff|index|---|\\+\\+\\+) .*")) {
+                continue;
             }
-            if (change.getPatch().getDeltas().isEmpty()) {
-                throw new ZooPatchException(file + ": " + path + ": there is no hunk");
+            if (line.startsWith("@@") && className != null && (named.matches() || line.startsWith("@@ -"))) {
+                replacements.add(new Replacement(className, "", ""));
+            } else if (line.matches("[-+ ].*") && !replacements.isEmpty()) {
+                replacements.add(replacements.removeLast().with(line));
+            } else {
+                throw new ZooPatchException(file + ": expected '@@ ClassName', or below it a line that begins with"
+                        + " '-', '+' or a space, but found '" + line + "'");
             }
         }
-        return diff;
+        if (replacements.isEmpty()
+                || replacements.stream().anyMatch(it -> it.oldText().isBlank())) {
+            throw new ZooPatchException(
+                    file + ": there is no text to replace; expected '@@ ClassName' and '-old text'");
+        }
+        return List.copyOf(replacements);
     }
 
     /**
-     * The sources it changes, by path from {@code home}, as they are with the bug in them.
+     * The sources it changes, by path from the root of the checkout, as they are with the bug in them.
      *
-     * <p>Every line of a hunk that is not added must be there exactly. Where in the file it is there may differ from
-     * what the hunk says, so that a change elsewhere in the file does not spoil the patch.
-     *
-     * @throws ZooPatchException if a file is missing or a hunk does not match; names both
+     * @throws ZooPatchException if a class is missing, or an old text does not occur exactly once; names both
      */
-    public SortedMap<String, String> apply(Path home) throws ZooPatchException {
+    public SortedMap<String, String> apply(PatchableSources sources) throws ZooPatchException {
         TreeMap<String, String> changed = new TreeMap<>();
-        for (UnifiedDiffFile change : diff.getFiles()) {
-            String path = change.getFromFile();
-            changed.put(path, apply(change, path, readSource(home, path)));
+        for (Replacement replacement : replacements) {
+            List<String> paths = sources.pathsOf(replacement.className());
+            if (paths.isEmpty()) {
+                throw new ZooPatchException(file + ": there is no class " + replacement.className() + " in the modules "
+                        + String.join(", ", SourceFolders.PATCHABLE));
+            }
+            int matches = 0;
+            for (String path : paths) {
+                for (String result :
+                        replacement.results(changed.containsKey(path) ? changed.get(path) : sources.read(path))) {
+                    changed.put(path, result);
+                    matches++;
+                }
+            }
+            if (matches != 1) {
+                throw new ZooPatchException(file + ": expected once in " + replacement.className() + ", but found "
+                        + matches + " times: " + replacement.oldText().strip().replaceAll("\\s+", " "));
+            }
         }
         return changed;
-    }
-
-    private String readSource(Path home, String path) throws ZooPatchException {
-        try {
-            return Files.readString(home.resolve(path));
-        } catch (IOException missing) {
-            throw new ZooPatchException(file + ": cannot read " + path + " below " + home, missing);
-        }
-    }
-
-    private String apply(UnifiedDiffFile change, String path, String source) throws ZooPatchException {
-        List<String> old = Arrays.asList(source.split("\n", -1));
-        List<String> result = new ArrayList<>();
-        int copied = 0;
-        int shift = 0;
-        int hunk = 0;
-        for (AbstractDelta<String> delta : change.getPatch().getDeltas()) {
-            hunk++;
-            Chunk<String> wanted = delta.getSource();
-            int place = place(old, wanted.getLines(), copied, wanted.getPosition() + shift);
-            if (place < 0) {
-                throw new ZooPatchException(file + ": hunk " + hunk + " does not match " + path + " (line "
-                        + (wanted.getPosition() + 1) + "): expected '" + firstMissing(old, wanted, copied) + "'");
-            }
-            result.addAll(old.subList(copied, place));
-            result.addAll(delta.getTarget().getLines());
-            copied = place + wanted.size();
-            shift = place - wanted.getPosition();
-        }
-        result.addAll(old.subList(copied, old.size()));
-        return String.join("\n", result);
-    }
-
-    /**
-     * The line nearest to {@code expected}, and not before {@code from}, at which all of these lines stand; -1 if there
-     * is none.
-     */
-    private static int place(List<String> text, List<String> lines, int from, int expected) {
-        int best = -1;
-        for (int at = from; at + lines.size() <= text.size(); at++) {
-            boolean nearer = best < 0 || Math.abs(at - expected) < Math.abs(best - expected);
-            if (nearer && text.subList(at, at + lines.size()).equals(lines)) {
-                best = at;
-            }
-        }
-        return best;
-    }
-
-    /** The first line of the hunk that is nowhere below, or its first line if each of them is somewhere. */
-    private static String firstMissing(List<String> text, Chunk<String> wanted, int from) {
-        List<String> rest = text.subList(from, text.size());
-        return wanted.getLines().stream()
-                .filter(line -> !rest.contains(line))
-                .findFirst()
-                .orElse(wanted.getLines().get(0));
     }
 }

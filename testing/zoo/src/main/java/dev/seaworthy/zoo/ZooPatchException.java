@@ -1,9 +1,6 @@
 package dev.seaworthy.zoo;
 
-/**
- * A patch that cannot be used: it is malformed, does not apply, or does not compile. The message names patch, file and
- * hunk.
- */
+/** A patch that cannot be used: it is malformed, does not apply, or does not compile. The message names the patch. */
 public final class ZooPatchException extends Exception {
     private static final long serialVersionUID = 1L;
 
