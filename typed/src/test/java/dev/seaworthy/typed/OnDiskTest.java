@@ -180,7 +180,7 @@ class OnDiskTest {
 
     /** Returns the number of parts. */
     private int scrub() throws Exception {
-        int parts = 0;
+        int parts = 1;
         for (Optional<byte[]> next = database.scrub(new byte[0]); next.isPresent(); next = database.scrub(next.get())) {
             parts++;
         }

@@ -24,6 +24,12 @@ public final class LevelDbSnapshot implements AutoCloseable {
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final Comparator<byte[]> KEY_ORDER = Comparator.nullsLast(Arrays::compareUnsigned);
 
+    /**
+     * @param pairs about a megabyte at most
+     * @param rest the {@code from} of the next page, or its {@code to} if descending; null after the last page
+     */
+    public record Page(List<Map.Entry<byte[], byte[]>> pairs, byte[] rest) {}
+
     private final DB db;
     private final Function<Exception, StoreException> failures;
     private final LevelDbIndexes indexes;
@@ -55,42 +61,44 @@ public final class LevelDbSnapshot implements AutoCloseable {
         }
     }
 
-    /** The next pairs from a key on, in ascending order; none only at the end. */
-    public List<Map.Entry<byte[], byte[]>> from(byte[] key, int countMax) {
-        return page(key, countMax, null, pairs -> pairs.hasNext() ? pairs.next() : null);
-    }
-
     /**
-     * The next pairs below a key, in descending order; none only at the end. The store must have a key that is not
-     * below it.
+     * Reads the first pairs with {@code from <= key < to}, or the last ones in descending order. LevelDB steps over
+     * deleted pairs one by one, so the read ends at the first pair outside the range, and without another step if no
+     * further key can be in the range.
+     *
+     * @param to for a descending read, the store must have a key that is not below it
      */
-    public List<Map.Entry<byte[], byte[]>> before(byte[] key, int countMax) {
-        return page(key, countMax, new byte[0], LevelDbReverseCursor::previous);
-    }
-
-    /** @param end the end of the store in the direction of the steps; null for the upper one */
-    private synchronized List<Map.Entry<byte[], byte[]>> page(
-            byte[] key, int countMax, byte[] end, Function<DBIterator, Map.Entry<byte[], byte[]>> step) {
+    public synchronized Page page(byte[] from, byte[] to, boolean descending, int countMax) {
         requireOpen();
         List<Map.Entry<byte[], byte[]>> page = new ArrayList<>();
-        // With a damaged index, the pairs can be on either side of the key.
-        List<byte[]> reached = new ArrayList<>(List.of(key));
+        byte[] start = descending ? to : from;
+        if (KEY_ORDER.compare(from, to) >= 0) {
+            return new Page(page, null);
+        }
+        // With a damaged index, the pairs can be on either side of the start.
+        List<byte[]> reached = new ArrayList<>(List.of(start));
+        byte[] rest = start;
         try (DBIterator pairs = db.iterator(options)) {
-            pairs.seek(key);
-            for (long bytes = 0; page.size() < countMax && bytes < PAGE_BYTES_MAX; ) {
-                Map.Entry<byte[], byte[]> pair = step.apply(pairs);
-                reached.add(pair == null ? end : pair.getKey());
-                if (pair == null) {
-                    break;
+            pairs.seek(start);
+            for (long bytes = 0; rest != null && page.size() < countMax && bytes < PAGE_BYTES_MAX; ) {
+                Map.Entry<byte[], byte[]> pair = descending
+                        ? LevelDbCursor.previous(pairs)
+                        : page.isEmpty() ? LevelDbCursor.current(pairs) : LevelDbCursor.next(pairs);
+                byte[] key = pair != null ? pair.getKey() : descending ? new byte[0] : null;
+                reached.add(key);
+                rest = null;
+                if (pair != null && KEY_ORDER.compare(from, key) <= 0 && KEY_ORDER.compare(key, to) < 0) {
+                    page.add(pair);
+                    bytes += (long) key.length + pair.getValue().length;
+                    byte[] bound = descending ? key : Arrays.copyOf(key, key.length + 1);
+                    rest = Arrays.equals(bound, descending ? from : to) ? null : bound;
                 }
-                page.add(pair);
-                bytes += (long) pair.getKey().length + pair.getValue().length;
             }
         } catch (IOException | RuntimeException e) {
             throw failures.apply(e);
         }
         verifyIndexes(Collections.min(reached, KEY_ORDER), Collections.max(reached, KEY_ORDER));
-        return page;
+        return new Page(page, rest);
     }
 
     private void verifyIndexes(byte[] from, byte[] to) {

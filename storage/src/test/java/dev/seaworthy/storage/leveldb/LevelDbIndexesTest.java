@@ -56,8 +56,8 @@ class LevelDbIndexesTest {
             assertNull(store.get(bytes("apple199")), "LevelDB does not notice the damage");
 
             assertThrows(DamagedStoreException.class, () -> view.get(bytes("apple199")));
-            assertThrows(DamagedStoreException.class, () -> view.from(bytes("a"), 1));
-            assertThrows(DamagedStoreException.class, () -> view.before(bytes("pear100"), 1));
+            assertThrows(DamagedStoreException.class, () -> view.page(bytes("a"), bytes("z"), false, 1));
+            assertThrows(DamagedStoreException.class, () -> view.page(bytes("a"), bytes("pear100"), true, 1));
             assertArrayEquals(VALUE, view.get(bytes("pear199")));
         }
     }

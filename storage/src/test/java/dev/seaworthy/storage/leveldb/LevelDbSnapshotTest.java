@@ -1,8 +1,10 @@
 package dev.seaworthy.storage.leveldb;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.storage.DamagedStoreException;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBIterator;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LevelDbSnapshotTest {
     private static final LevelDbOptions OPTIONS = new LevelDbOptions(1 << 20, 1 << 10, 0);
+    private static final byte[] FIRST = bytes("a");
     private static final byte[] LAST = bytes("z");
     private static final int KEYS = 300;
 
@@ -64,7 +68,8 @@ class LevelDbSnapshotTest {
                     store.flush();
                     change(random);
                 }
-                List<String> ascending = texts(view.from(bytes("a"), KEYS + 1));
+                List<String> ascending =
+                        texts(view.page(FIRST, bytes("zz"), false, KEYS + 1).pairs());
                 for (int number = 0; number <= KEYS; number++) {
                     String bound = key(number);
                     List<String> expected = new ArrayList<>(ascending);
@@ -73,7 +78,7 @@ class LevelDbSnapshotTest {
                     int count = number % 10 == 0 ? KEYS : 1 + random.nextInt(4);
                     assertEquals(
                             expected.subList(0, Math.min(count, expected.size())),
-                            texts(view.before(bytes(bound), count)),
+                            texts(before(view, bytes(bound), count)),
                             "below " + bound + " in round " + round);
                 }
             }
@@ -102,7 +107,7 @@ class LevelDbSnapshotTest {
 
     private static List<String> allBelowLast(DBIterator pairs) {
         pairs.seek(LAST);
-        return texts(Stream.generate(() -> LevelDbReverseCursor.previous(pairs))
+        return texts(Stream.generate(() -> LevelDbCursor.previous(pairs))
                 .takeWhile(Objects::nonNull)
                 .toList());
     }
@@ -130,21 +135,56 @@ class LevelDbSnapshotTest {
             store.write(new WriteBatch().put(bytes(key(number)), new byte[600_000]), false);
         }
         try (LevelDbSnapshot view = store.snapshot()) {
-            assertEquals(2, view.before(LAST, 10).size());
-            assertEquals(1, view.before(bytes(key(1)), 10).size());
+            assertEquals(2, before(view, LAST, 10).size());
+            assertEquals(1, before(view, bytes(key(1)), 10).size());
         }
     }
 
     @Test
     void nothingIsBelowTheFirstKeyAndAReadFromBeyondTheLastOneFails() {
         try (LevelDbSnapshot view = store.snapshot()) {
-            assertEquals(List.of(), view.before(LAST, 1));
-            assertThrows(StoreException.class, () -> view.before(bytes("zz"), 1));
+            assertEquals(List.of(), before(view, LAST, 1));
+            assertThrows(StoreException.class, () -> before(view, bytes("zz"), 1));
         }
     }
 
     @Test
     void descendingPageThatReachesADamagedBlockFails() throws IOException {
+        writeAllAndDamageKey100();
+        try (LevelDbSnapshot view = store.snapshot()) {
+            assertEquals(150, before(view, LAST, 150).size());
+            assertThrows(DamagedStoreException.class, () -> before(view, LAST, 200));
+        }
+    }
+
+    /** A step over the deleted keys would reach the damaged block. */
+    @Test
+    void pageTakesNoStepThatItDoesNotNeed() throws IOException {
+        writeAllAndDamageKey100();
+        WriteBatch deletions = new WriteBatch();
+        IntStream.range(50, 150).forEach(number -> deletions.delete(bytes(key(number))));
+        store.write(deletions, false);
+        byte[] below = bytes(key(49));
+        byte[] above = bytes(key(150));
+
+        try (LevelDbSnapshot view = store.snapshot()) {
+            assertThrows(DamagedStoreException.class, () -> view.page(below, LAST, false, 2));
+            assertArrayEquals(
+                    bytes(key(49) + "\0"), view.page(below, LAST, false, 1).rest());
+            assertLastPage(49, view.page(FIRST, below, false, KEYS));
+            assertLastPage(50, view.page(FIRST, bytes(key(49) + "\0"), false, KEYS));
+            assertLastPage(149, view.page(bytes(key(151)), LAST, true, KEYS));
+            assertLastPage(0, view.page(bytes(key(100)), bytes(key(100)), false, KEYS));
+            assertLastPage(0, view.page(above, bytes(key(100)), true, KEYS));
+        }
+    }
+
+    private static void assertLastPage(int pairs, LevelDbSnapshot.Page page) {
+        assertEquals(pairs, page.pairs().size());
+        assertNull(page.rest());
+    }
+
+    private void writeAllAndDamageKey100() throws IOException {
         WriteBatch batch = new WriteBatch();
         for (int number = 0; number < KEYS; number++) {
             batch.put(bytes(key(number)), bytes(("value" + number + ".").repeat(10)));
@@ -158,11 +198,10 @@ class LevelDbSnapshotTest {
             file.seek(Files.readString(tables.get(0), ISO_8859_1).indexOf("value100."));
             file.write('V');
         }
+    }
 
-        try (LevelDbSnapshot view = store.snapshot()) {
-            assertEquals(150, view.before(LAST, 150).size());
-            assertThrows(DamagedStoreException.class, () -> view.before(LAST, 200));
-        }
+    private static List<Map.Entry<byte[], byte[]>> before(LevelDbSnapshot view, byte[] key, int countMax) {
+        return view.page(FIRST, key, true, countMax).pairs();
     }
 
     private static String key(int number) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.typed.store;
 
 import dev.seaworthy.engine.session.SortedTree;
+import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -54,15 +55,10 @@ public final class RowCursor {
 
     private Map.Entry<byte[], byte[]> nextOrRemoved() {
         if (page.isEmpty() && pageKey != null) {
-            page.addAll(
-                    descending
-                            ? rows.base().before(pageKey, pageRows)
-                            : rows.base().from(pageKey, pageRows));
-            pageKey = page.isEmpty()
-                    ? null
-                    : descending
-                            ? page.getLast().getKey()
-                            : Rows.successor(page.getLast().getKey());
+            LevelDbSnapshot.Page next =
+                    rows.base().page(descending ? from : pageKey, descending ? pageKey : to, descending, pageRows);
+            page.addAll(next.pairs());
+            pageKey = next.rest();
             pageRows = Math.min(2 * pageRows, PAGE_ROWS_MAX);
         }
         if (change == null) {

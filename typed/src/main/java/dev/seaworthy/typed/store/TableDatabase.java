@@ -161,11 +161,9 @@ public final class TableDatabase {
     /** Reads a page from a key on, and returns the key after it; empty at the end. Begins with an empty key. */
     public Optional<byte[]> scrub(byte[] from) {
         try (LevelDbSnapshot view = snapshot()) {
-            List<Map.Entry<byte[], byte[]>> page =
-                    view.from(from.length == 0 ? State.HEADER_KEY : from, SCRUBBED_ROWS_MAX);
-            return page.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Rows.successor(page.get(page.size() - 1).getKey()));
+            byte[] first = from.length == 0 ? State.HEADER_KEY : from;
+            return Optional.ofNullable(view.page(first, Rows.successor(PairStream.LAST_KEY), false, SCRUBBED_ROWS_MAX)
+                    .rest());
         }
     }
 

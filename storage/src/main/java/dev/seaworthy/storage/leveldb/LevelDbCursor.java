@@ -10,17 +10,22 @@ import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBIterator;
 
 /**
- * Moves an iterator backward.
+ * Moves an iterator by one pair, and no further.
  *
  * <p>The binding follows each step backward with a step forward. Such a turn seeks in every level, and this version of
  * LevelDB can lose its position in it. The binding's own {@link NativeIterator} steps backward without turning, so this
- * class takes it from its private field. If that is not accessible, it restores the position with two seeks per pair.
+ * class takes it from its private field. If that is not accessible, it restores the position with two seeks per pair,
+ * and a step forward copies the pair that it leaves once more.
  */
-final class LevelDbReverseCursor {
+final class LevelDbCursor {
     /** Null if it is not accessible. */
     private static final Field NATIVE_ITERATOR = nativeIteratorField();
 
-    private LevelDbReverseCursor() {}
+    private interface Step {
+        void take(NativeIterator iterator) throws NativeDB.DBException;
+    }
+
+    private LevelDbCursor() {}
 
     private static Field nativeIteratorField() {
         try {
@@ -29,6 +34,20 @@ final class LevelDbReverseCursor {
         } catch (NoSuchFieldException | SecurityException e) {
             return null;
         }
+    }
+
+    /** The pair at which the iterator is; null at the end. */
+    static Map.Entry<byte[], byte[]> current(DBIterator pairs) {
+        return pairs.hasNext() ? pairs.peekNext() : null;
+    }
+
+    /** Moves from a pair to the next one and returns that, or null if there is none. */
+    static Map.Entry<byte[], byte[]> next(DBIterator pairs) {
+        if (NATIVE_ITERATOR == null || !(pairs instanceof JniDBIterator)) {
+            pairs.next();
+            return current(pairs);
+        }
+        return step(pairs, NativeIterator::next);
     }
 
     /**
@@ -41,16 +60,20 @@ final class LevelDbReverseCursor {
         if (NATIVE_ITERATOR == null || !(pairs instanceof JniDBIterator)) {
             return previousBySeeks(pairs);
         }
+        return step(pairs, NativeIterator::prev);
+    }
+
+    private static Map.Entry<byte[], byte[]> step(DBIterator pairs, Step step) {
         // LevelDB would crash the process.
         if (!pairs.hasNext()) {
             throw new NoSuchElementException();
         }
         try {
-            ((NativeIterator) NATIVE_ITERATOR.get(pairs)).prev();
+            step.take((NativeIterator) NATIVE_ITERATOR.get(pairs));
         } catch (NativeDB.DBException | IllegalAccessException e) {
             throw new DBException(e.getMessage(), e);
         }
-        return pairs.hasNext() ? pairs.peekNext() : null;
+        return current(pairs);
     }
 
     private static Map.Entry<byte[], byte[]> previousBySeeks(DBIterator pairs) {
