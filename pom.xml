@@ -559,6 +559,9 @@
                                 <bundledSignature>jdk-non-portable</bundledSignature>
                                 <bundledSignature>jdk-reflection</bundledSignature>
                             </bundledSignatures>
+                            <signatures>org.iq80.leveldb.DB#getSnapshot() @ compactions would bring back old values: use LevelDbStore.snapshot</signatures>
+                            <!-- Most modules do not have that library. -->
+                            <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                         </configuration>
                     </execution>
                     <execution>

@@ -14,6 +14,7 @@ import dev.seaworthy.storage.leveldb.LevelDbReclaimer;
 import dev.seaworthy.storage.leveldb.LevelDbScan;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import dev.seaworthy.storage.leveldb.LevelDbTruncator;
+import dev.seaworthy.storage.leveldb.LevelDbViews;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public final class LevelDbStore implements OrderedStore {
     private final LevelDbPageCache pageCache;
     private final FreeSpaceGuard space;
     private final TornTail tornTail;
+    private final LevelDbViews views = new LevelDbViews();
 
     /** Null unless snapshots verify them. */
     private volatile LevelDbIndexes indexes;
@@ -305,6 +307,7 @@ public final class LevelDbStore implements OrderedStore {
             if (sync && unsynced) {
                 guard.syncLogFiles();
             }
+            views.beforeWrite(batch);
             LevelDbFirstUse.write(db, changes, new WriteOptions().sync(sync));
             if (sync && !OperatingSystem.CURRENT.levelDbFlushesDrive()) {
                 guard.syncLogFiles();
@@ -313,6 +316,7 @@ public final class LevelDbStore implements OrderedStore {
         } catch (IOException | RuntimeException e) {
             throw writeFailure(batch, e);
         } finally {
+            views.afterWrite();
             if (isNative) {
                 JniDBFactory.popMemoryPool();
             }
@@ -426,7 +430,7 @@ public final class LevelDbStore implements OrderedStore {
     /** Pins the present contents. May be called by any thread while the store is open. */
     public LevelDbSnapshot snapshot() {
         requireUsable();
-        return new LevelDbSnapshot(db, indexes, this::readFailure);
+        return new LevelDbSnapshot(db, views, indexes, this::readFailure);
     }
 
     @Override
@@ -440,6 +444,7 @@ public final class LevelDbStore implements OrderedStore {
         }
         closed = true;
         try {
+            views.closeAll();
             reclaimer.close();
             db.close();
             guard.close();

@@ -90,7 +90,7 @@ public interface DurableStateMachine extends CommandHandler {
 
     /**
      * Begins a copy of the state and its records, for another member or a backup. Called between batches; the copy must
-     * include no later one. Pin the state here, with hard links, a snapshot or a read transaction, and copy it in the
+     * include no later one. Pin the state here, with hard links, an iterator or a read transaction, and copy it in the
      * writer. An exception of either fails only this checkpoint.
      *
      * @param directory exists and is empty. {@link Factory#open} must be able to open it once the writer has ended. Its

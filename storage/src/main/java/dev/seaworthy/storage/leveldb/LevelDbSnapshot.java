@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.ReadOptions;
-import org.iq80.leveldb.Snapshot;
 
 /**
  * The contents of a store at one moment, read with verified checksums and without a cache. Thread-safe: closing waits
- * for a read in progress. It must be closed before the store. Failed reads throw {@link StoreException}.
+ * for a read in progress. Failed reads throw {@link StoreException}. {@link LevelDbViews} explains how it works.
  */
 public final class LevelDbSnapshot implements AutoCloseable {
     private static final int PAGE_BYTES_MAX = 1 << 20;
@@ -33,32 +31,67 @@ public final class LevelDbSnapshot implements AutoCloseable {
     private final DB db;
     private final Function<Exception, StoreException> failures;
     private final LevelDbIndexes indexes;
-    private final Snapshot snapshot;
-    private final ReadOptions options;
+    private final LevelDbViews views;
+    private final ReadOptions options = new ReadOptions().verifyChecksums(true).fillCache(false);
+
+    /** Null as long as the store has not changed. */
+    private volatile DBIterator pinned;
+
+    /** The range that the last seek for a missing key has found empty, perhaps in many steps. Null is the end. */
+    private byte[] gapFrom;
+
+    private byte[] gapTo;
     private boolean closed;
 
     /**
      * @param indexes null if they are not verified
      * @param failures describes a failed read
      */
-    public LevelDbSnapshot(DB db, LevelDbIndexes indexes, Function<Exception, StoreException> failures) {
+    public LevelDbSnapshot(
+            DB db, LevelDbViews views, LevelDbIndexes indexes, Function<Exception, StoreException> failures) {
         this.indexes = indexes;
         this.db = db;
+        this.views = views;
         this.failures = failures;
-        snapshot = db.getSnapshot();
-        options = new ReadOptions().verifyChecksums(true).fillCache(false).snapshot(snapshot);
+        views.add(this);
+    }
+
+    /** Called with the lock of the views, and not with this one, so that no write waits for a read. */
+    void pin() {
+        if (pinned == null) {
+            pinned = db.iterator(options);
+        }
     }
 
     /** The value of a key; null if there is none. */
     public synchronized byte[] get(byte[] key) {
         requireOpen();
+        byte[] value;
         try {
-            byte[] value = db.get(key, options);
-            verifyIndexes(key, key);
-            return value;
-        } catch (DBException e) {
+            value = db.get(key, options);
+            // Only after the read, because a write may have overtaken it.
+            if (pinned != null && views.mayHaveChanged(key, this)) {
+                value = seek(key);
+            }
+        } catch (RuntimeException e) {
             throw failures.apply(e);
         }
+        verifyIndexes(key, key);
+        return value;
+    }
+
+    private byte[] seek(byte[] key) {
+        if (KEY_ORDER.compare(gapFrom, key) <= 0 && KEY_ORDER.compare(key, gapTo) < 0) {
+            return null;
+        }
+        pinned.seek(key);
+        Map.Entry<byte[], byte[]> pair = LevelDbCursor.current(pinned);
+        if (pair != null && Arrays.equals(pair.getKey(), key)) {
+            return pair.getValue();
+        }
+        gapFrom = key;
+        gapTo = pair == null ? null : pair.getKey();
+        return null;
     }
 
     /**
@@ -78,7 +111,9 @@ public final class LevelDbSnapshot implements AutoCloseable {
         // With a damaged index, the pairs can be on either side of the start.
         List<byte[]> reached = new ArrayList<>(List.of(start));
         byte[] rest = start;
-        try (DBIterator pairs = db.iterator(options)) {
+        // An iterator that has failed once keeps failing, so each page has its own while that is possible.
+        try (DBIterator present = pinned == null ? db.iterator(options) : null) {
+            DBIterator pairs = pinned == null ? present : pinned;
             pairs.seek(start);
             for (long bytes = 0; rest != null && page.size() < countMax && bytes < PAGE_BYTES_MAX; ) {
                 Map.Entry<byte[], byte[]> pair = descending
@@ -114,7 +149,7 @@ public final class LevelDbSnapshot implements AutoCloseable {
         }
     }
 
-    /** A read of a released snapshot would crash the process. */
+    /** A read of a closed iterator would crash the process. */
     private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("the snapshot is closed");
@@ -126,7 +161,10 @@ public final class LevelDbSnapshot implements AutoCloseable {
         try {
             if (!closed) {
                 closed = true;
-                snapshot.close();
+                views.remove(this);
+                if (pinned != null) {
+                    pinned.close();
+                }
             }
         } catch (IOException e) {
             throw failures.apply(e);

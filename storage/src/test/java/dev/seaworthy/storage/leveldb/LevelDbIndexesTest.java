@@ -87,9 +87,12 @@ class LevelDbIndexesTest {
                 store.flush();
             }
         });
-        try (LevelDbSnapshot view = store.snapshot()) {
-            assertThrows(DamagedStoreException.class, () -> view.get(bytes("apple150")));
-        }
+        // If the damage was found after a write and not before it, the store also refuses views.
+        assertThrows(DamagedStoreException.class, () -> {
+            try (LevelDbSnapshot view = store.snapshot()) {
+                view.get(bytes("apple150"));
+            }
+        });
     }
 
     private void write(String prefix) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.iq80.leveldb.DB;
@@ -177,6 +178,64 @@ class LevelDbSnapshotTest {
             assertLastPage(0, view.page(bytes(key(100)), bytes(key(100)), false, KEYS));
             assertLastPage(0, view.page(above, bytes(key(100)), true, KEYS));
         }
+    }
+
+    /** A seek for the deleted key would step into the damaged block. */
+    @Test
+    void oldViewDoesNotSeekForAKeyThatIsUnchanged() throws IOException {
+        writeAllAndDamageKey100();
+        WriteBatch deletions = new WriteBatch();
+        IntStream.range(50, 150).forEach(number -> deletions.delete(bytes(key(number))));
+        store.write(deletions, false);
+
+        try (LevelDbSnapshot view = store.snapshot()) {
+            byte[] before = view.get(bytes(key(200)));
+            store.write(new WriteBatch().delete(bytes(key(200))), false);
+            assertNull(view.get(bytes(key(50))));
+            assertArrayEquals(before, view.get(bytes(key(200))));
+        }
+    }
+
+    @Test
+    void viewThatOutlivesTheRecordOfWrittenKeysKeepsItsValues() {
+        store.write(new WriteBatch().put(FIRST, FIRST), false);
+        try (LevelDbSnapshot view = store.snapshot()) {
+            WriteBatch batch = new WriteBatch().delete(FIRST);
+            IntStream.range(0, LevelDbViews.WRITTEN_KEYS_MAX + 9)
+                    .forEach(number -> batch.put(bytes(key(number)), LAST));
+            store.write(batch, false);
+
+            assertNull(view.get(bytes(key(0))));
+            assertNull(view.get(bytes(key(1))));
+            assertArrayEquals(FIRST, view.get(FIRST));
+            assertArrayEquals(LAST, view.get(LAST));
+        }
+    }
+
+    @Test
+    void viewsThatAreOpenedDuringWritesSeeWholeBatches() {
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+            for (int number = 0; number < 2_000; number++) {
+                byte[] value = bytes(key(number));
+                store.write(new WriteBatch().put(FIRST, value).put(bytes("b"), value), false);
+            }
+        });
+        while (!writer.isDone()) {
+            try (LevelDbSnapshot view = store.snapshot()) {
+                byte[] first = view.get(FIRST);
+                assertArrayEquals(first, view.get(bytes("b")));
+                view.page(FIRST, LAST, false, 2).pairs().forEach(it -> assertArrayEquals(first, it.getValue()));
+            }
+        }
+        writer.join();
+    }
+
+    @Test
+    void closingTheStoreClosesItsViews() {
+        LevelDbSnapshot view = store.snapshot();
+        store.write(new WriteBatch().put(FIRST, FIRST), false);
+        store.close();
+        assertThrows(IllegalStateException.class, () -> view.get(FIRST));
     }
 
     private static void assertLastPage(int pairs, LevelDbSnapshot.Page page) {

@@ -45,7 +45,7 @@ final class DatabaseViews {
         return snapshot;
     }
 
-    /** Otherwise, LevelDB would keep every row that is replaced while such a call runs. */
+    /** Otherwise, LevelDB would keep every file that it replaces while such a call runs. */
     void releaseCancelled() {
         release(CallControl::isCancelled);
     }

@@ -102,8 +102,9 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
 
     @Override
     public void commit(int slot, byte[] record) {
-        database.commit(dispatcher.state(), slot, record);
+        // First, or the write would have to preserve what this view sees.
         committed.close();
+        database.commit(dispatcher.state(), slot, record);
         committed = database.snapshot();
         dispatcher.continueFrom(State.of(committed));
         views.releaseCancelled();

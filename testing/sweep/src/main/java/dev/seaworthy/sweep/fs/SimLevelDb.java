@@ -50,11 +50,6 @@ final class SimLevelDb {
     /** Both keys are inclusive. */
     private record Damage(byte[] first, byte[] last, int table) {}
 
-    private record Pinned(NavigableMap<byte[], Pair> pairs) implements Snapshot {
-        @Override
-        public void close() {}
-    }
-
     private final Path directory;
     private final int bufferBytes;
     private final TreeMap<Integer, Table> tables = new TreeMap<>();
@@ -325,39 +320,36 @@ final class SimLevelDb {
         };
     }
 
-    private void requireReadable(byte[] first, byte[] last, int newestFile) {
-        if (damage.stream()
+    private boolean isDamaged(byte[] first, byte[] last, int newestFile) {
+        return damage.stream()
                 .anyMatch(it -> it.table() >= newestFile
                         && ORDER.compare(first, it.last()) <= 0
-                        && (last == null || ORDER.compare(last, it.first()) >= 0))) {
-            throw new DBException(DAMAGE);
-        }
+                        && (last == null || ORDER.compare(last, it.first()) >= 0));
     }
 
     public byte[] get(byte[] key, ReadOptions options) {
-        requireReadable(key, key, writtenTo.getOrDefault(key, 0));
-        Pair pair = pairsOf(options).get(key);
+        if (isDamaged(key, key, writtenTo.getOrDefault(key, 0))) {
+            throw new DBException(DAMAGE);
+        }
+        Pair pair = pairs.get(key);
         return pair == null ? null : pair.value().clone();
     }
 
-    private NavigableMap<byte[], Pair> pairsOf(ReadOptions options) {
-        return options.snapshot() instanceof Pinned pinned ? pinned.pairs() : pairs;
-    }
-
     public Snapshot getSnapshot() {
-        return new Pinned(new TreeMap<>(pairs));
+        throw new AssertionError("with an open snapshot, LevelDB's compactions bring back old values");
     }
 
     public DBIterator iterator(ReadOptions options) {
-        return Partial.implement(DBIterator.class, new Cursor(pairsOf(options)));
+        return Partial.implement(DBIterator.class, new Cursor(new TreeMap<>(pairs)));
     }
 
     public void close() {}
 
-    /** Like the binding, it moves on before it returns a pair. */
+    /** Like the binding, it moves on before it returns a pair, and keeps failing once it has met damage. */
     public final class Cursor {
         private final NavigableMap<byte[], Pair> visible;
         private byte[] key;
+        private boolean hasFailed;
 
         Cursor(NavigableMap<byte[], Pair> visible) {
             this.visible = visible;
@@ -365,7 +357,10 @@ final class SimLevelDb {
 
         public void seek(byte[] from) {
             key = visible.ceilingKey(from);
-            requireReadable(from, key, 0);
+            hasFailed |= isDamaged(from, key, 0);
+            if (hasFailed) {
+                throw new DBException(DAMAGE);
+            }
         }
 
         public boolean hasNext() {
