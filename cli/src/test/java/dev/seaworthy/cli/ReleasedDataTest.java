@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -45,6 +46,9 @@ public class ReleasedDataTest {
     private static final Path SECOND = FILES.resolveSibling("0.2.0");
     static final Path THIRD = FILES.resolveSibling("0.3.0");
     public static final Path FOURTH = FILES.resolveSibling("0.4.0");
+    static final Path SIXTH = FILES.resolveSibling("0.6.0");
+    private static final String LEASE_OF_THIRD = "1ce9f2ccc6a3df5b";
+    private static final String LEASE_OF_SIXTH = "37fff75e4e272651";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int NODES = 3;
 
@@ -155,7 +159,7 @@ public class ReleasedDataTest {
             for (HostPort member : cluster.clients().values()) {
                 assertEquals(expected, content(member.toString(), 59, "--user=root:secret", "--timeout=60s"));
             }
-            assertHistoryUsersAndLease(cluster, expected, 59);
+            assertHistoryUsersAndLease(cluster, expected, 59, LEASE_OF_THIRD);
         }
     }
 
@@ -171,7 +175,30 @@ public class ReleasedDataTest {
             TreeMap<String, String> expected = writtenByThird("second");
             expected.put("after", "the snapshot");
             cluster.startAll();
-            assertHistoryUsersAndLease(cluster, expected, 59);
+            assertHistoryUsersAndLease(cluster, expected, 59, LEASE_OF_THIRD);
+        }
+    }
+
+    @Test
+    void migratedLogsKeepHistoryLeasesAndUsers() throws Exception {
+        try (LocalCluster cluster = unpacked(SIXTH)) {
+            List<Integer> formats = List.of(7, 2, 1);
+            for (int node = 1; node <= NODES; node++) {
+                Path data = home.resolve("node-" + node + "/data");
+                assertTrue(Files.readString(data.resolve("identity")).contains("format " + formats.get(node - 1)));
+                String found = Shell.run("storage", "verify", data.toString())
+                        .expect(0)
+                        .out();
+                assertTrue(found.startsWith("CLEAN\n") && found.contains(" to 80"), found);
+            }
+
+            TreeMap<String, String> expected = writtenByThird("second");
+            expected.put("after", "the snapshot");
+            cluster.startAll();
+            for (HostPort member : cluster.clients().values()) {
+                assertEquals(expected, content(member.toString(), 59, "--user=root:secret", "--timeout=60s"));
+            }
+            assertHistoryUsersAndLease(cluster, expected, 59, LEASE_OF_SIXTH);
         }
     }
 
@@ -187,10 +214,14 @@ public class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"backup", "backup-etcd.gz"})
-    void backupInEitherFormatKeepsHistoryLeasesAndUsers(String name) throws Exception {
+    @CsvSource({
+        "0.3.0/backup," + LEASE_OF_THIRD,
+        "0.3.0/backup-etcd.gz," + LEASE_OF_THIRD,
+        "0.6.0/backup," + LEASE_OF_SIXTH
+    })
+    void backupInEitherFormatKeepsHistoryLeasesAndUsers(String name, String lease) throws Exception {
         Path backup = home.resolve("backup");
-        try (InputStream in = Files.newInputStream(THIRD.resolve(name))) {
+        try (InputStream in = Files.newInputStream(FILES.resolveSibling(name))) {
             Files.copy(name.endsWith(".gz") ? new GZIPInputStream(in) : in, backup);
         }
         String said =
@@ -200,7 +231,7 @@ public class ReleasedDataTest {
         try (LocalCluster cluster = LocalCluster.in(home.resolve("new"), 1)) {
             cluster.startAll();
             assertEquals(writtenByThird("first"), content(cluster, 55, "--user=root:secret"));
-            assertHistoryUsersAndLease(cluster, writtenByThird("first"), 55);
+            assertHistoryUsersAndLease(cluster, writtenByThird("first"), 55, lease);
         }
     }
 
@@ -258,9 +289,9 @@ public class ReleasedDataTest {
         return pairs;
     }
 
-    /** Revokes the lease in the files of 0.3.0. */
-    private static void assertHistoryUsersAndLease(LocalCluster cluster, Map<String, String> pairs, long revision)
-            throws Exception {
+    /** Revokes the lease in the files of 0.3.0 and later. */
+    private static void assertHistoryUsersAndLease(
+            LocalCluster cluster, Map<String, String> pairs, long revision, String lease) throws Exception {
         String at = "--endpoints=" + endpoint(cluster);
         String reader = "--user=reader:secret";
         assertEquals(
@@ -276,8 +307,7 @@ public class ReleasedDataTest {
         assertTrue(refusal.contains("compacted"), refusal);
         Shell.run("get", "leased", reader, at).expect(2);
 
-        Shell.run("lease", "revoke", "1ce9f2ccc6a3df5b", "--user=root:secret", at)
-                .expect(0);
+        Shell.run("lease", "revoke", lease, "--user=root:secret", at).expect(0);
         TreeMap<String, String> left = new TreeMap<>(pairs);
         left.remove("leased");
         assertEquals(left, content(cluster, revision + 1, "--user=root:secret"));

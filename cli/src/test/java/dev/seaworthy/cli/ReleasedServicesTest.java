@@ -15,6 +15,7 @@ import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
+import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.TableAccess;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** As {@link ReleasedDataTest}, for members, hosts and backups that have run {@link ReleasedLedger}. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -42,27 +44,29 @@ import org.junit.jupiter.params.provider.FieldSource;
 class ReleasedServicesTest {
     private static final String IN_MEMORY = "in-memory";
 
-    /** The release, the kind of tables, and what the log has. */
+    /** The archive, the kind of tables, and what the log has. */
     static final List<Arguments> MEMBERS = List.of(
-            Arguments.of("0.5.0", IN_MEMORY, "commands"),
-            Arguments.of("0.5.0", "on-disk", "commands"),
-            Arguments.of("0.6.0", IN_MEMORY, "outcomes"),
-            Arguments.of("0.6.0", "on-disk", "outcomes"));
+            Arguments.of("0.5.0/services.zip", IN_MEMORY, "commands"),
+            Arguments.of("0.5.0/services.zip", "on-disk", "commands"),
+            Arguments.of("0.6.0/unswitched.zip", IN_MEMORY, "commands"),
+            Arguments.of("0.6.0/unswitched.zip", "on-disk", "commands"),
+            Arguments.of("0.6.0/services.zip", IN_MEMORY, "outcomes"),
+            Arguments.of("0.6.0/services.zip", "on-disk", "outcomes"));
 
     @TempDir
     Path home;
 
     @ParameterizedTest
     @FieldSource("MEMBERS")
-    void memberKeepsItsTablesEventsAndTimer(String release, String kind, String log) throws Exception {
-        unpack(release, "services.zip");
+    void memberKeepsItsTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
+        unpack(archive);
         assertResumes(kind, log, home.resolve(kind), Nodes.freeAddresses(1).get(0));
     }
 
     @ParameterizedTest
     @FieldSource("MEMBERS")
-    void backupKeepsTheTablesEventsAndTimer(String release, String kind, String log) throws Exception {
-        unpack(release, "services.zip");
+    void backupKeepsTheTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
+        unpack(archive);
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
         assertResumes(kind, log, home.resolve("new/node-1/data"), peer);
     }
@@ -70,21 +74,9 @@ class ReleasedServicesTest {
     @ParameterizedTest
     @CsvSource({"in-memory, 8", "on-disk, 9"})
     void hostKeepsItsGroupAndTheHostsOfItsCatalog(String kind, int format) throws Exception {
-        unpack("0.6.0", "hosts.zip");
+        unpack("0.6.0/hosts.zip");
         assertTrue(Files.readString(home.resolve(kind + "/identity")).contains("format " + format));
-        List<String> free = Nodes.freeAddresses(2);
-        GroupServerBuilder builder = GroupServer.builder()
-                .directory(home.resolve(kind))
-                .nodeId(1)
-                .hosts("1=" + free.get(0))
-                .clientAddress(free.get(1))
-                .requestTimeout(Duration.ofSeconds(60));
-        if (kind.equals(IN_MEMORY)) {
-            builder.stateMachines(groupId -> Rules.SERVICE.inMemory());
-        } else {
-            builder.durableStateMachines(groupId -> Rules.SERVICE.onDisk());
-        }
-        try (GroupServer host = builder.start()) {
+        try (GroupServer host = startHost(Rules.SERVICE, kind, home.resolve(kind))) {
             assertLedger(
                     kind, ServiceClient.of(ReleasedLedger.class, host.client().group(7)));
             JsonNode second = Shell.run(
@@ -97,9 +89,20 @@ class ReleasedServicesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {IN_MEMORY, "on-disk"})
+    void hostRunsTheCommandsOfTwoReleasesAgain(String kind) throws Exception {
+        unpack("0.6.0/unswitched.zip");
+        home = home.resolve("hosts");
+        try (GroupServer host = startHost(Rules.SERVICE, kind, home.resolve(kind))) {
+            assertLedger(
+                    kind, ServiceClient.of(ReleasedLedger.class, host.client().group(7)));
+        }
+    }
+
     @Test
     void exportIsImported() throws Exception {
-        unpack("0.6.0", "services.zip");
+        unpack("0.6.0/services.zip");
         try (RaftServer server = RaftServer.builder()
                 .directory(home.resolve("new"))
                 .nodeId(1)
@@ -125,18 +128,7 @@ class ReleasedServicesTest {
     }
 
     private void assertResumes(String kind, String log, Path data, String peer) throws Exception {
-        RaftServerBuilder builder = RaftServer.builder()
-                .directory(data)
-                .nodeId(1)
-                .members("1=" + peer)
-                .clientAddress("127.0.0.1:0")
-                .requestTimeout(Duration.ofSeconds(60));
-        if (kind.equals(IN_MEMORY)) {
-            builder.stateMachine(Rules.SERVICE.inMemory());
-        } else {
-            builder.durableStateMachine(Rules.SERVICE.onDisk());
-        }
-        try (RaftServer server = builder.start()) {
+        try (RaftServer server = startMember(Rules.SERVICE, kind, data, peer)) {
             assertLedger(kind, ServiceClient.of(ReleasedLedger.class, server));
             String status = Shell.run(
                             "status", "--endpoints=" + server.clientAddress().orElseThrow())
@@ -146,7 +138,9 @@ class ReleasedServicesTest {
         }
     }
 
-    /** In the files of 0.5.0, the last payment is run again, so its time and random number must be derived as then. */
+    /**
+     * If the log has commands, the last payment is run again, so its time and random number must be derived as then.
+     */
     private void assertLedger(String kind, ServiceClient<ReleasedLedger> client) throws Exception {
         BlockingQueue<Entry> events = new LinkedBlockingQueue<>();
         try (Subscription subscription = client.subscribe(ReleasedLedger.BOOKED, 1, events::add)) {
@@ -166,7 +160,34 @@ class ReleasedServicesTest {
         }
     }
 
-    private void unpack(String release, String archive) throws IOException {
-        ReleasedDataTest.unzip(ReleasedDataTest.FOURTH.resolveSibling(release).resolve(archive), home);
+    static RaftServer startMember(Service<?> service, String kind, Path data, String peer) throws IOException {
+        RaftServerBuilder builder = RaftServer.builder()
+                .directory(data)
+                .nodeId(1)
+                .members("1=" + peer)
+                .clientAddress("127.0.0.1:0")
+                .requestTimeout(Duration.ofSeconds(60));
+        return (kind.equals(IN_MEMORY)
+                        ? builder.stateMachine(service.inMemory())
+                        : builder.durableStateMachine(service.onDisk()))
+                .start();
+    }
+
+    static GroupServer startHost(Service<?> service, String kind, Path data) throws IOException {
+        List<String> free = Nodes.freeAddresses(2);
+        GroupServerBuilder builder = GroupServer.builder()
+                .directory(data)
+                .nodeId(1)
+                .hosts("1=" + free.get(0))
+                .clientAddress(free.get(1))
+                .requestTimeout(Duration.ofSeconds(60));
+        return (kind.equals(IN_MEMORY)
+                        ? builder.stateMachines(groupId -> service.inMemory())
+                        : builder.durableStateMachines(groupId -> service.onDisk()))
+                .start();
+    }
+
+    private void unpack(String archive) throws IOException {
+        ReleasedDataTest.unzip(ReleasedDataTest.FOURTH.resolveSibling(archive), home);
     }
 }
