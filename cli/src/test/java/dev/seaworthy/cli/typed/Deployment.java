@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
@@ -40,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -146,6 +148,21 @@ final class Deployment implements AutoCloseable {
 
     <S> ServiceClient<S> client(Class<S> type) {
         return ServiceClient.of(type, hosts == null ? ofMembers : ofHosts.group(1));
+    }
+
+    /** Makes a call through another client, which only knows one node, and gives up after a time. */
+    <S> void callBriefly(long node, Duration timeout, Class<S> type, Consumer<ServiceClient<S>> calls) {
+        ConnectOptions options =
+                ConnectOptions.of(clientAddress(node).toString()).withTimeout(timeout);
+        if (hosts == null) {
+            try (StateMachineClient client = new StateMachineClient(options)) {
+                calls.accept(ServiceClient.of(type, client));
+            }
+        } else {
+            try (GroupClient client = new GroupClient(options)) {
+                calls.accept(ServiceClient.of(type, client.group(1)));
+            }
+        }
     }
 
     List<Long> nodes() {

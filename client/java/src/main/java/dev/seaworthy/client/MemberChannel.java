@@ -159,9 +159,16 @@ public final class MemberChannel {
         channel.shutdownNow();
     }
 
-    /** A query may take as long as its caller waits. Pings detect a connection that is dead. */
+    /**
+     * A query may take as long as its caller waits; pings detect a connection that is dead. A command ends with its
+     * caller's timeout at the latest, so that a busy leader need not run it any more.
+     */
     private static CallOptions optionsOf(Send attempt) {
-        return attempt.call() instanceof MemberCall.Query ? withTimeoutOf(attempt) : withDeadline(CALL_SECONDS);
+        boolean endsEarlier = attempt.call() instanceof MemberCall.Execute
+                && attempt.timeoutNanos() < TimeUnit.SECONDS.toNanos(CALL_SECONDS);
+        return attempt.call() instanceof MemberCall.Query || endsEarlier
+                ? withTimeoutOf(attempt)
+                : withDeadline(CALL_SECONDS);
     }
 
     static CallOptions withTimeoutOf(Send attempt) {

@@ -35,7 +35,8 @@ import java.util.stream.Collectors;
  *       without an outcome. If any prediction is wrong, entries are void and their calls are evaluated again.
  *   <li>Failures and rejections are logged like other outcomes, because they may rest on uncommitted state, and another
  *       attempt must get the same answer.
- *   <li>A call whose outcome is not in the log when the term ends is refused as not executed.
+ *   <li>A call whose outcome is not in the log when the term ends is refused as not executed. So is a call that still
+ *       waits when its caller has given up.
  * </ul>
  *
  * <p>Until the cluster has switched to outcomes, commands are appended as they are. Used on the replica's thread.
@@ -220,6 +221,10 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 QueuedCall call = queue.remove();
                 if (call.command instanceof ApplicationCommand.FireTimers fire) {
                     addDueTimers(fire.countMax());
+                } else if (!call.timedOut && call.listener.isAbandoned()) {
+                    host.probe(EvaluationProbe.ABANDONED_CALL_DROPPED);
+                    host.execute(() -> appender.refuse(call, Reason.OVERLOADED));
+                    continue;
                 }
                 batch.add(call);
             }

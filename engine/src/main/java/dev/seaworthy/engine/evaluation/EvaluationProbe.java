@@ -27,5 +27,7 @@ public enum EvaluationProbe {
     /** A job is cancelled, because its leader was deposed or an outcome before it had no effect. */
     JOB_CANCELLED,
     /** A call has run for too long. */
-    CALL_TIMED_OUT
+    CALL_TIMED_OUT,
+    /** A call is not evaluated, because its caller has given up. */
+    ABANDONED_CALL_DROPPED
 }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.host.AbandonableListener;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.Replica;
@@ -41,13 +42,13 @@ public final class GroupRequests {
             listener.onOutcome(new ProposalOutcome.Refused(refusal, hint(groupId, refusal)));
             return;
         }
-        group.input().propose(command, outcome -> {
+        group.input().propose(command, new AbandonableListener(listener::isAbandoned, outcome -> {
             account(group, -weight(command));
             if (outcome instanceof ProposalOutcome.Committed) {
                 group.commands.record(host.now);
             }
             listener.onOutcome(outcome);
-        });
+        }));
     }
 
     /** See {@link Replica#read}. */

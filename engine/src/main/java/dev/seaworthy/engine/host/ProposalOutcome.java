@@ -47,5 +47,13 @@ public sealed interface ProposalOutcome {
     interface Listener {
         /** Receives the outcome of the proposal. Must not block. */
         void onOutcome(ProposalOutcome outcome);
+
+        /**
+         * Whether no caller waits for the outcome any more. A leader whose service has not run the command yet then
+         * refuses it. Called on the replica's thread, and must not block.
+         */
+        default boolean isAbandoned() {
+            return false;
+        }
     }
 }

@@ -41,6 +41,7 @@ import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Writer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The parts of a started core, wired together. */
@@ -112,20 +113,21 @@ final class Subsystems {
         }
     }
 
-    private void execute(LeaderTask task, long term, Consumer<Outcome<byte[]>> listener) {
+    private void execute(LeaderTask task, long term, BooleanSupplier abandoned, Consumer<Outcome<byte[]>> listener) {
         if (task instanceof LeaderTask.Command command) {
-            new CommandExecution(server, proposer, command, term, listener).start();
+            new CommandExecution(server, proposer, command, term, abandoned, listener).start();
         } else {
             new MemberChangeExecution(server, proposer, (LeaderTask.MemberChange) task, term, listener).start(ids);
         }
     }
 
     /** A leader that shuts down might not live to report the outcome. The follower tries the next leader. */
-    private void executeForwarded(LeaderTask task, long term, Consumer<Outcome<byte[]>> listener) {
+    private void executeForwarded(
+            LeaderTask task, long term, BooleanSupplier abandoned, Consumer<Outcome<byte[]>> listener) {
         if (shuttingDown) {
             listener.accept(new Outcome.Rejected<>(Cause.STOPPED));
         } else {
-            execute(task, term, listener);
+            execute(task, term, abandoned, listener);
         }
     }
 

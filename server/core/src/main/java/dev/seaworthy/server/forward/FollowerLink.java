@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** What the leader of one term remembers of the tasks of one follower's process. */
@@ -89,7 +90,9 @@ final class FollowerLink {
         Execution execution = new Execution(server.scopes().monotonicTimeoutClockNanos()
                 + RETAINED_TIMEOUTS * server.limits().calls().timeoutNanos());
         executions.put(number, execution);
-        executor.execute(task, id.term(), outcome -> {
+        long timeoutNanos = execution.expiresNanos - server.limits().calls().timeoutNanos();
+        BooleanSupplier abandoned = () -> number < floor || server.scopes().monotonicTimeoutClockNanos() > timeoutNanos;
+        executor.execute(task, id.term(), abandoned, outcome -> {
             execution.outcome = outcome;
             reply(number, outcome, 0);
         });

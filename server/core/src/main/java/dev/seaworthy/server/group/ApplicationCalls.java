@@ -10,6 +10,8 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.host.AbandonableListener;
+import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
@@ -18,6 +20,7 @@ import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.api.ServiceLog;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -47,9 +50,17 @@ public final class ApplicationCalls {
         this.observer = observer;
     }
 
-    /** Executes a command of a session, if this host leads the group. The reply names no leader. */
+    /**
+     * Executes a command of a session, if this host leads the group. The reply names no leader.
+     *
+     * @param abandoned see {@link ProposalOutcome.Listener#isAbandoned}
+     */
     public void submit(
-            long groupId, ApplicationRequest.Submit request, Principal caller, Consumer<GroupReply<Submitted>> done) {
+            long groupId,
+            ApplicationRequest.Submit request,
+            Principal caller,
+            BooleanSupplier abandoned,
+            Consumer<GroupReply<Submitted>> done) {
         catalog.whenFound(groupId, done, () -> {
             HostedApplication application = running.of(groupId);
             if (!(request.command() instanceof SessionCommand.Open) && request.clusterId() != clusterId) {
@@ -61,23 +72,31 @@ public final class ApplicationCalls {
                     && host.status(groupId).replica() != null) {
                 done.accept(versionRefusal(groupId, request.version(), application));
             } else {
-                propose(groupId, request, caller, done);
+                propose(groupId, request, caller, abandoned, done);
             }
         });
     }
 
     private void propose(
-            long groupId, ApplicationRequest.Submit request, Principal caller, Consumer<GroupReply<Submitted>> done) {
+            long groupId,
+            ApplicationRequest.Submit request,
+            Principal caller,
+            BooleanSupplier abandoned,
+            Consumer<GroupReply<Submitted>> done) {
         byte[] command = new ApplicationCommand.Submit(
                         request.version(), request.command().encode())
                 .encode();
         observer.onProposed(request, command);
         boolean isCall = request.command() instanceof SessionCommand.Execute;
-        host.requests().propose(groupId, isCall ? authenticate(groupId, caller, command) : command, outcome -> {
-            observer.onProposalEnded(request, outcome);
-            done.accept(namingFullDisk(
-                    GroupReply.of(groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0))));
-        });
+        host.requests()
+                .propose(
+                        groupId,
+                        isCall ? authenticate(groupId, caller, command) : command,
+                        new AbandonableListener(abandoned, outcome -> {
+                            observer.onProposalEnded(request, outcome);
+                            done.accept(namingFullDisk(GroupReply.of(
+                                    groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0))));
+                        }));
     }
 
     /** A client reports its last failure, which may be the redirection of a follower. */

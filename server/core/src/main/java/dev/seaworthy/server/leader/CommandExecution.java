@@ -15,6 +15,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask.Trait;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -24,13 +25,14 @@ import java.util.function.Consumer;
  * it, and its data would differ. The first such command of its kind is preceded by one that enables the kind
  * permanently.
  *
- * <p>{@link TaskExecutor#execute} describes the term and the listener.
+ * <p>{@link TaskExecutor#execute} describes the last three components.
  */
 public record CommandExecution(
         ServerContext server,
         Proposer proposer,
         LeaderTask.Command command,
         long term,
+        BooleanSupplier abandoned,
         Consumer<Outcome<byte[]>> listener) {
 
     /** Starts the execution. */
@@ -130,7 +132,7 @@ public record CommandExecution(
         if (MaintenanceCommands.includes(command)) {
             proposer.proposeWithPriority(command.bytes(), term, ended);
         } else {
-            proposer.propose(withCaller(), term, ended);
+            proposer.propose(withCaller(), term, abandoned, ended);
         }
     }
 

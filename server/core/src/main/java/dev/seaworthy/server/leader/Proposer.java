@@ -1,11 +1,13 @@
 package dev.seaworthy.server.leader;
 
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.host.AbandonableListener;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.state.ServerContext;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Passes commands to the replica, and converts its outcomes. */
@@ -42,12 +44,25 @@ public final class Proposer {
      * that needs a sync.
      */
     public void propose(byte[] command, long term, Consumer<Outcome<byte[]>> listener) {
-        propose(command, term, false, listener);
+        propose(command, term, () -> false, listener);
+    }
+
+    /** The same for a caller that may give up; see {@link ProposalOutcome.Listener#isAbandoned}. */
+    void propose(byte[] command, long term, BooleanSupplier abandoned, Consumer<Outcome<byte[]>> listener) {
+        submit(
+                command,
+                term,
+                listener,
+                ended -> server.replica().propose(command, new AbandonableListener(abandoned, ended)));
     }
 
     /** The same for the cluster's own maintenance, which waits out backpressure ahead of other commands. */
     public void proposeWithPriority(byte[] command, long term, Consumer<Outcome<byte[]>> listener) {
-        propose(command, term, true, listener);
+        submit(
+                command,
+                term,
+                listener,
+                ended -> priority.submit(term, attempt -> server.replica().propose(command, attempt), ended));
     }
 
     /** Changes the membership in a term that this member leads, with the priority of maintenance. */
@@ -55,7 +70,8 @@ public final class Proposer {
         priority.submit(term, attempt -> server.replica().changeMembership(change, attempt), listener);
     }
 
-    private void propose(byte[] command, long term, boolean hasPriority, Consumer<Outcome<byte[]>> listener) {
+    private void submit(
+            byte[] command, long term, Consumer<Outcome<byte[]>> listener, Consumer<ProposalOutcome.Listener> route) {
         if (!server.leads(term)) {
             listener.accept(new Outcome.Rejected<>(Cause.NO_LEADER));
             return;
@@ -65,16 +81,11 @@ public final class Proposer {
         pendingBytesMax = Math.max(pendingBytesMax(), command.length);
         pending++;
         server.observer().onProposing(command);
-        ProposalOutcome.Listener ended = outcome -> {
+        route.accept(outcome -> {
             pending--;
             server.observer().onProposalOutcome(outcome, server.timers().now() - begunNanos);
             listener.accept(convert(outcome));
-        };
-        if (hasPriority) {
-            priority.submit(term, attempt -> server.replica().propose(command, attempt), ended);
-        } else {
-            server.replica().propose(command, ended);
-        }
+        });
     }
 
     /** Converts the outcome of a proposal or of a membership change. */

@@ -70,7 +70,13 @@ final class WriteOperation<R> {
         long leaderId = server.raft().leaderId();
         if (server.isLeader()) {
             phase = Phase.EXECUTING;
-            writer.routes().local().execute(write.task(), server.raft().term(), it -> onResult(it, leaderId));
+            writer.routes()
+                    .local()
+                    .execute(
+                            write.task(),
+                            server.raft().term(),
+                            () -> scope.aborted() != null,
+                            it -> onResult(it, leaderId));
         } else if (write.relayed()) {
             // The member that has relayed the write looks for the leader again, so writes never circulate.
             server.observer().onProbe(ServerProbe.RELAYED_WRITE_AT_FOLLOWER);

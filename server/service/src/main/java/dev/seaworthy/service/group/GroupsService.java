@@ -57,6 +57,7 @@ import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.group.HostCalls.Call;
 import dev.seaworthy.service.group.HostCalls.Start;
 import dev.seaworthy.service.protocol.ApplicationMessages;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 
@@ -107,7 +108,12 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     private static Call<Submitted> submit(long groupId, Submit command) {
         Principal caller = CallerNames.current();
-        return new Call<>(groupId, true, (core, done) -> core.applications().submit(groupId, command, caller, done));
+        // It is cancelled at the client's deadline, too.
+        Context call = Context.current();
+        return new Call<>(
+                groupId,
+                true,
+                (core, done) -> core.applications().submit(groupId, command, caller, call::isCancelled, done));
     }
 
     @Override

@@ -188,6 +188,7 @@ public final class ClientPort {
                         groupId,
                         request,
                         Principal.ANONYMOUS,
+                        () -> false,
                         reply -> end.accept(charge(groupId, true, reply, it -> it.result().length)));
     }
 
