@@ -243,6 +243,22 @@ tests:
         eval_time: 72m
         exp_samples: []
 
+  - name: calls that stay postponed, and a state that is nearly full
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_service_calls_total{job="seaworthy",instance="a",method="mail",outcome="postponed"}', values: 0+5x20}
+      - {series: 'seaworthy_service_calls_total{job="seaworthy",instance="a",method="find",outcome="postponed"}', values: 0 5 10x18}
+      - {series: 'seaworthy_service_state_bytes{job="seaworthy",instance="a"}', values: 81x20}
+      - {series: 'seaworthy_service_state_budget_bytes{job="seaworthy",instance="a"}', values: 100x20}
+      - {series: 'seaworthy_service_state_bytes{job="seaworthy",instance="b"}', values: 79x20}
+      - {series: 'seaworthy_service_state_budget_bytes{job="seaworthy",instance="b"}', values: 100x20}
+    promql_expr_test:
+      - expr: count by (alertname, instance, method) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyCallsPostponed",method="mail"}', value: 1}
+          - {labels: '{alertname="SeaworthyStateNearlyFull",instance="a"}', value: 1}
+
   - name: an outbox that is stuck or grows, but none that is empty, busy or catching up
     interval: 5m
     input_series:

@@ -230,6 +230,24 @@ groups:
           summary: "Calls of {{ $labels.method }} have failed: {{ $labels.cause }}"
           description: Run `seaworthy service calls --failed`, or read the log of the process that ran them.
 
+      - alert: SeaworthyCallsPostponed
+        expr: sum by (cluster, method) (rate(seaworthy_service_calls_total{job="seaworthy",outcome="postponed"}[5m])) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Calls of {{ $labels.method }} have been postponed for ten minutes"
+          description: The log of the leader names what they wait for.
+
+      - alert: SeaworthyStateNearlyFull
+        expr: seaworthy_service_state_bytes{job="seaworthy"} > 0.8 * seaworthy_service_state_budget_bytes{job="seaworthy"}
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }}: the state of the services takes over 80 % of its memory budget"
+          description: Delete data, or restart the processes with a larger heap. At the budget, calls that add data are refused.
+
       # A busy outbox may never be empty, so the test is whether its backlog ever falls below an earlier peak.
       - alert: SeaworthyOutboxNotDraining
         expr: >-

@@ -80,7 +80,7 @@ class DependencyRulesTest {
             entry("digest", Set.of("core", "entry", "condition", "host", "session")),
             entry("session", Set.of("core", "entry", "host")),
             entry("machine", Set.of("host")),
-            entry("evaluation", Set.of("core", "host", "session", "machine", "group")),
+            entry("evaluation", Set.of("core", "entry", "host", "session", "machine", "group")),
             entry(
                     "application",
                     Set.of("core", "entry", "host", "session", "machine", "group", "digest", "evaluation")),

@@ -357,7 +357,7 @@ public final class RaftNodeBuilder {
      * Passes the disk's budget to another writer before the replica starts. Internal: not part of the supported API.
      */
     public RaftNodeBuilder shareSpaceBudget(Consumer<SpaceBudget> writer) {
-        budgetListener = Objects.requireNonNull(writer, "writer");
+        budgetListener = budgetListener.andThen(writer);
         return this;
     }
 

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
  * in a static field of the rules, and read it with {@link Transaction#find} or {@link Transaction#scan(Index)}.
  *
  * <p>Its functions must depend only on the row, and must not change while the index has rows: add another index
- * instead. An exception in one of them fails the call that has written the row. Immutable.
+ * instead. Calls that use an index whose entries do not match its functions fail. An exception in one of them fails the
+ * call that has written the row. Immutable.
  *
  * @param <I> the index key, of a type that a table's key may have
  * @param <K> the table's key

@@ -110,7 +110,7 @@ public final class Service<S> {
     /**
      * The same service with other limits for {@linkplain ServiceClient#withIdempotencyKey idempotency keys}. By
      * default, a key is retained for a day, and all keys of a group take at most 64 MiB in memory, or 16 GiB on disk.
-     * While they exceed that, commands with a new key are refused.
+     * While they exceed that, commands with a new key are postponed.
      *
      * @param time by the leader's wall clock, from 1 ms to 100 years. It applies to the keys that are stored afterwards
      * @param bytesMax a key counts as its reply, twice its own length, and about 200 bytes
@@ -127,7 +127,7 @@ public final class Service<S> {
 
     /**
      * The same service with another limit on the messages that wait in each outbox of a group; by default 64 MiB in
-     * memory, or 16 GiB on disk. While they exceed it, calls that send to that outbox are refused.
+     * memory, or 16 GiB on disk. While they exceed it, calls that send to that outbox are postponed.
      *
      * @param bytesMax a message counts as its JSON and about 200 bytes
      * @throws IllegalArgumentException if it is not positive
@@ -137,6 +137,23 @@ public final class Service<S> {
             throw new IllegalArgumentException("an outbox needs a positive size, not " + bytesMax);
         }
         return new Service<>(type, definition.with(definition.options().withOutboxBytesMax(bytesMax)), budget);
+    }
+
+    /**
+     * The same service with another budget for the heap that the state of all services in the JVM takes; by default a
+     * third of the heap. Pending timers count, and with tables in memory also rows, indexes, idempotency keys and
+     * messages. Beyond the budget, calls that would enlarge the state are {@linkplain Transaction postponed}.
+     *
+     * <p>A replica in memory that receives a snapshot holds its old and its new state for a moment, so more than the
+     * default is safe only if the state is divided among several groups.
+     *
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public Service<S> withStateBytesMax(long bytesMax) {
+        if (bytesMax < 1) {
+            throw new IllegalArgumentException("the state needs a positive budget, not " + bytesMax);
+        }
+        return new Service<>(type, definition.with(definition.options().withStateBytesMax(bytesMax)), budget);
     }
 
     /**

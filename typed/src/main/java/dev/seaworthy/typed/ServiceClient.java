@@ -176,9 +176,10 @@ public final class ServiceClient<S> {
     /**
      * A view for one command that may be repeated, also by another process. The first call with this key runs the
      * rules. A later one gets the same result or business error without running them, for as long as the key is
-     * {@linkplain Service#withKeyRetention retained}. One with another method or other arguments is {@code REFUSED},
-     * and so is one of another {@link Transaction#caller} if the rules have read that. Queries ignore the key. While
-     * the log still has the commands of release 0.5.0, every command with a key is {@code REFUSED}.
+     * {@linkplain Service#withKeyRetention retained}. One with another method or other arguments is {@code REFUSED}. So
+     * is one of another {@link Transaction#caller}, unless both are administrators and the rules have not read the
+     * caller. Queries ignore the key. While the log still has the commands of release 0.5.0, every command with a key
+     * is {@code REFUSED}.
      *
      * @param key unique within the group, such as a UUID that the original caller has chosen
      * @throws IllegalArgumentException unless it has 1 to 256 characters

@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
  * Marks a method, trailing argument, record component, enum constant or permitted record that a later {@link Version}
  * has added. Commands that use it are refused until the cluster has that version.
  *
- * <p>Until then, a new component or argument is not stored, as in the old code. Where it is absent, it is zero, false
- * or empty; a type without such a value must be {@link java.util.Optional}.
+ * <p>That includes a call whose rules would store or return it. Where a component or argument is absent, it is zero,
+ * false or empty; a type without such a value must be {@link java.util.Optional}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

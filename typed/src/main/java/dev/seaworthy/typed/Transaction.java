@@ -18,6 +18,10 @@ import java.util.UUID;
  * read or write ends the call, even if the rules catch it. Like any undeclared exception, an
  * {@link IllegalArgumentException} that leaves the rules fails the call, as {@link Service} describes.
  *
+ * <p>A call is <i>postponed</i> if it writes anything that the cluster's {@link #version} lacks, reads an index that is
+ * not ready, or needs more memory than is left. It then has no effect, whatever the rules catch. Its caller may retry,
+ * and a timer fires again by itself.
+ *
  * <p>Valid only during its call, on its thread. Not for users to implement: later releases may add methods.
  */
 public interface Transaction {
@@ -34,9 +38,8 @@ public interface Transaction {
     <K, V> Scan<K, V> scan(Table<K, V> table);
 
     /**
-     * The rows whose index key equals this one, in ascending order of the table's keys.
-     *
-     * @throws RejectedException unless the index {@link #isReady}
+     * The rows whose index key equals this one, in ascending order of the table's keys. Postpones the call unless the
+     * index {@link #isReady}.
      */
     default <I, K, V> Scan<K, V> find(Index<I, K, V> index, I key) {
         throw new UnsupportedOperationException("this implementation of Transaction has no indexes");
@@ -44,9 +47,7 @@ public interface Transaction {
 
     /**
      * All rows of an index, in ascending order of their index keys, and then of the table's keys. Each value is a row
-     * with its key in the table.
-     *
-     * @throws RejectedException unless the index {@link #isReady}
+     * with its key in the table. Postpones the call unless the index {@link #isReady}.
      */
     default <I, K, V> Scan<I, Map.Entry<K, V>> scan(Index<I, K, V> index) {
         throw new UnsupportedOperationException("this implementation of Transaction has no indexes");
@@ -58,7 +59,7 @@ public interface Transaction {
     }
 
     /**
-     * Inserts or replaces a row, and returns the argument. Has no effect before the table's {@code since} version.
+     * Inserts or replaces a row, and returns the argument.
      *
      * @throws RejectedException if a unique index has the row's key for another row. The rules may catch that
      */
@@ -77,8 +78,8 @@ public interface Transaction {
     Instant now();
 
     /**
-     * A random number from 0 to below a positive bound. Like all random values here, it is predictable, so let clients
-     * generate secrets.
+     * A random number from 0 to below a positive bound. Like all random values here, it comes from a cryptographic
+     * generator, except in tests, and while the log still has the commands of release 0.5.0.
      *
      * @throws IllegalArgumentException if the bound is not positive
      */
@@ -118,14 +119,12 @@ public interface Transaction {
     /** Whether a timer is pending. */
     boolean isScheduled(String timerId);
 
-    /** Publishes an event to the subscribers of a topic. Has no effect before the topic's {@code since} version. */
+    /** Publishes an event to the subscribers of a topic. */
     <E> void publish(Topic<E> topic, E event);
 
     /**
      * Adds a message to an outbox. It is delivered only if this call succeeds. Its JSON may have 512 KiB; beyond that,
-     * or if the outbox is {@linkplain Service#withOutboxBytesMax full}, the call is refused.
-     *
-     * @throws RejectedException before the outbox's {@code since} version
+     * the call is refused. While the outbox is {@linkplain Service#withOutboxBytesMax full}, the call is postponed.
      */
     default <M> void send(Outbox<M> outbox, M message) {
         throw new UnsupportedOperationException("this implementation of Transaction has no outboxes");
@@ -139,7 +138,6 @@ public interface Transaction {
      *     has had no effect there, because of a business error, a bug or a limit. It also does so if the other group
      *     was deleted before it had confirmed the command, which it may then have executed
      * @throws IllegalArgumentException if the group's id is not positive, or unless each function makes one such call
-     * @throws RejectedException before the outbox's {@code since} version
      */
     default <S> void send(GroupOutbox<S> outbox, long groupId, ServiceAction<S> call, ServiceAction<S> ifRejected) {
         throw new UnsupportedOperationException("this implementation of Transaction has no outboxes");
@@ -156,8 +154,8 @@ public interface Transaction {
     }
 
     /**
-     * The {@link Version} that all replicas support; in a query, that of the last command. Behavior must depend on it
-     * only if older code would break what the new code relies on, such as a new table.
+     * The {@link Version} that all replicas support; in a query, that of the last command. Ask for it to avoid being
+     * postponed during an upgrade, or if older code would break what the new code relies on.
      */
     int version();
 }

@@ -19,9 +19,9 @@ public @interface Version {
     int value();
 
     /**
-     * The lowest version at which the commands of clients with this interface may run; at most {@link #value}. A new
-     * group has version 1 until all its replicas have started. Raise this after an upgrade, so that it refuses commands
-     * meanwhile instead of using the old rules.
+     * The lowest version at which commands and timers may run; at most {@link #value}. A new group has version 1 until
+     * all its replicas have started. Raise this after an upgrade, so that it refuses commands meanwhile instead of
+     * using the old rules.
      */
     int minimum() default 1;
 }

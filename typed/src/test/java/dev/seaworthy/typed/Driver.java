@@ -6,8 +6,10 @@ import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
+import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -25,8 +27,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/** Calls one state machine as a leader would. A database is committed before each query. */
+/** Calls one state machine as a leader would. A database is committed before each query and evaluation. */
 final class Driver implements StateMachineHandle, CommandContext {
     final List<String> effects = new ArrayList<>();
     final List<String> commands = new ArrayList<>();
@@ -39,6 +42,9 @@ final class Driver implements StateMachineHandle, CommandContext {
     int clusterVersion = 1;
     int commandVersion;
     String caller = "";
+    boolean isRestricted;
+    UnaryOperator<Evaluator.Basis> basis = UnaryOperator.identity();
+    final List<CallFailure> failures = new ArrayList<>();
 
     /** Whether the log has outcomes, so that only the leader runs a call. */
     boolean hasOutcomes;
@@ -68,13 +74,24 @@ final class Driver implements StateMachineHandle, CommandContext {
     }
 
     private byte[] evaluate(byte[] command, String timerId) throws Exception {
+        commit();
         EvaluatingHandler handler = (EvaluatingHandler) machine;
-        Evaluator.Batch batch =
-                handler.evaluator().begin(new Evaluator.Basis(clusterVersion, 7, epochMillis), failure -> {});
+        Evaluator.Batch batch = Evaluator.of(Objects.requireNonNullElse(leader, machine))
+                .begin(basis.apply(new Evaluator.Basis(clusterVersion, 7, epochMillis)), failures::add);
         batch.open(List.of());
         byte[] outcome = batch.evaluate(new Evaluator.Call(command, timerId, new StateDigest(0, index), false));
         batch.close();
         return handler.applyOutcome(nextEntry(), timerId, new ByteArrayInputStream(outcome));
+    }
+
+    private void commit() throws Exception {
+        if (machine instanceof DurableStateMachine database) {
+            database.commit(0, new byte[] {42});
+        }
+    }
+
+    private byte[] authenticated(byte[] request) {
+        return new AuthenticatedRequest(new Principal(caller, isRestricted), request).encode();
     }
 
     byte[] snapshot() {
@@ -107,19 +124,17 @@ final class Driver implements StateMachineHandle, CommandContext {
     public CompletableFuture<byte[]> execute(byte[] command, int version) {
         commandVersion = version;
         commands.add(new String(command, UTF_8).replace('"', '\''));
-        return answer(() -> hasOutcomes
-                ? evaluate(new AuthenticatedRequest(caller, command).encode(), null)
-                : machine.apply(nextEntry(), command));
+        return answer(() -> hasOutcomes ? evaluate(authenticated(command), null) : machine.apply(nextEntry(), command));
     }
 
     @Override
     public CompletableFuture<byte[]> query(byte[] query) {
         return answer(() -> {
-            if (machine instanceof DurableStateMachine database) {
-                database.commit(0, new byte[] {42});
-            }
+            commit();
             return hasOutcomes
-                    ? Evaluator.of(machine).prepare(query, failure -> {}).answer()
+                    ? Evaluator.of(machine)
+                            .prepare(authenticated(query), failures::add)
+                            .answer()
                     : machine.query(query);
         });
     }

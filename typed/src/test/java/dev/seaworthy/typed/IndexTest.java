@@ -179,7 +179,7 @@ class IndexTest {
         Calls repeatable =
                 ServiceClient.of(Calls.class, driver).withIdempotencyKey("k").blocking();
 
-        assertThrows(RejectedException.class, repeatable::run);
+        Sandbox.assertPostponed("is not ready", repeatable::run);
         step();
         repeatable.run();
     }

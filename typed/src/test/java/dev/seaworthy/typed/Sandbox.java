@@ -1,8 +1,10 @@
 package dev.seaworthy.typed;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +73,13 @@ final class Sandbox {
     void query(Consumer<Transaction> body) {
         code = body;
         driver.client(Calls.class).read();
+    }
+
+    /** The caller must learn that it may try again. */
+    static void assertPostponed(String part, Executable call) {
+        CallFailedException failure = assertThrows(CallFailedException.class, call);
+        assertEquals(StateMachineException.Kind.UNAVAILABLE, failure.kind(), failure::toString);
+        assertTrue(failure.getMessage().contains(part), failure::toString);
     }
 
     static void assertFails(String part, Executable call) {

@@ -75,7 +75,7 @@ class CallContextTest {
     private final List<String> spans = new ArrayList<>();
 
     @Test
-    void idempotencyKeyBelongsToItsCallerOnlyIfTheRulesHaveReadThat() {
+    void idempotencyKeyOfAnAdministratorBelongsToItOnlyIfTheRulesHaveReadThat() {
         ServiceTest<Context> test = ServiceTest.of(Rules.SERVICE);
         for (int i = 0; i < 2; i++) {
             assertEquals(

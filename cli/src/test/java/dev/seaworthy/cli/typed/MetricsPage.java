@@ -25,7 +25,13 @@ final class MetricsPage {
 
     /** The calls of a method that a process has counted. */
     static long count(HostPort clientAddress, String method, String outcome) {
-        String series = "seaworthy_service_calls_total{method=\"" + method + "\",outcome=\"" + outcome + "\"} ";
+        return valueOf(
+                clientAddress, "seaworthy_service_calls_total{method=\"" + method + "\",outcome=\"" + outcome + "\"}");
+    }
+
+    /** 0 if the process lacks the series. */
+    static long valueOf(HostPort clientAddress, String name) {
+        String series = name + " ";
         try {
             return metrics(clientAddress)
                     .lines()

@@ -13,6 +13,7 @@ import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
+import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
@@ -32,7 +33,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -98,6 +98,35 @@ class ServiceClusterTest {
         }
     }
 
+    private static NewNotes.Note writeWhenPossible(NewNotes notes) {
+        while (true) {
+            try {
+                return notes.write("tea", DAY);
+            } catch (CallFailedException e) {
+                assertEquals(StateMachineException.Kind.UNAVAILABLE, e.kind(), e::toString);
+            }
+        }
+    }
+
+    /** Lets an upgraded member lead. */
+    private static void postponeAWriteAt(EmbeddedCluster cluster, long id) throws InterruptedException {
+        RaftServer upgraded = cluster.server(id);
+        Deployment.await(() -> {
+            long leader = upgraded.leaderId();
+            if (leader != 0 && leader != id) {
+                cluster.server(leader)
+                        .transferLeadership(id)
+                        .exceptionally(_ -> null)
+                        .join();
+            }
+            return leader == id;
+        });
+        NewNotes notes = ServiceClient.of(NewNotes.class, upgraded).blocking();
+        String refusal = assertThrows(CallFailedException.class, () -> notes.write("tea", DAY))
+                .getMessage();
+        assertTrue(refusal.contains("needs version 2"), refusal);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void compatibleCodeUpgradesAndOtherCodeDoesNotStart(boolean onDisk) throws Exception {
@@ -106,20 +135,22 @@ class ServiceClusterTest {
             for (long id = 1; id <= 3; id++) {
                 NewNotes notes =
                         ServiceClient.of(NewNotes.class, cluster.server(id)).blocking();
-                assertEquals(Optional.empty(), notes.write("", DAY).expires());
+                // The new code stores nothing without its expiry, so it lets a member with the old code lead.
+                assertEquals(Optional.empty(), writeWhenPossible(notes).expires());
                 assertEquals(
                         StateMachineException.Kind.REFUSED,
                         assertThrows(CallFailedException.class, () -> notes.delete(1))
                                 .kind());
                 cluster.stop(id);
                 cluster.restart(id);
+                if (id < 3) {
+                    postponeAWriteAt(cluster, id);
+                }
             }
             NewNotes notes = ServiceClient.of(NewNotes.class, cluster.server(1)).blocking();
-            long last = Stream.generate(() -> notes.write("tea", DAY))
-                    .filter(it -> it.expires().isPresent())
-                    .findFirst()
-                    .orElseThrow()
-                    .id();
+            NewNotes.Note written = writeWhenPossible(notes);
+            assertTrue(written.expires().isPresent());
+            long last = written.id();
             assertTrue(notes.delete(1) && notes.delete(last));
 
             cluster.stop(1);

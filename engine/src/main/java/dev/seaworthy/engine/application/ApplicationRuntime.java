@@ -14,13 +14,17 @@ public final class ApplicationRuntime {
     public static List<ReplicaExtension> extensions(
             HostedApplication application, CommandPrefix prefix, LongSupplier epochMillis, EvaluationPorts ports) {
         List<ReplicaExtension> all = new ArrayList<>(application.extensions(prefix, ports));
-        VersionNegotiator versions = new VersionNegotiator(application, prefix);
+        VersionNegotiator versions = new VersionNegotiator(application, prefix, ports.listener());
         CommandStamper stamper = new CommandStamper(application, prefix, epochMillis);
         all.add(new TimerScheduler(application, prefix));
         all.add(versions);
         all.add(stamper);
         if (application.evaluator() != null) {
-            all.add(new EvaluatingProposer(application, prefix, ports, versions, stamper));
+            StateBudgetTracker budget = new StateBudgetTracker(application, ports.process());
+            // The proposer's jobs depend on what these two have seen in the same run.
+            all.add(budget);
+            all.add(new BackgroundQueries(application, prefix));
+            all.add(new EvaluatingProposer(application, prefix, ports, versions, stamper, budget));
         }
         return all;
     }

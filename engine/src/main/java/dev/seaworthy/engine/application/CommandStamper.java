@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.Headroom;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ProposalStamper;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -37,8 +38,8 @@ final class CommandStamper implements ReplicaExtension, ProposalStamper {
     }
 
     /** What a stamp would tell the calls that are evaluated now. */
-    Evaluator.Basis basis() {
-        return new Evaluator.Basis(application.view().version(), host.core().term(), epochMillis.getAsLong());
+    Evaluator.Basis basis(Headroom headroom) {
+        return new Evaluator.Basis(application.view().version(), host.core().term(), epochMillis.getAsLong(), headroom);
     }
 
     @Override

@@ -47,6 +47,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
     private final EvaluationPorts ports;
     private final VersionNegotiator versions;
     private final CommandStamper stamper;
+    private final StateBudgetTracker budget;
     private ExtensionHost host;
 
     /** Null unless this replica leads and has had a proposal in its term. */
@@ -59,12 +60,14 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             CommandPrefix prefix,
             EvaluationPorts ports,
             VersionNegotiator versions,
-            CommandStamper stamper) {
+            CommandStamper stamper,
+            StateBudgetTracker budget) {
         this.application = application;
         this.prefix = prefix;
         this.ports = ports;
         this.versions = versions;
         this.stamper = stamper;
+        this.budget = budget;
     }
 
     @Override
@@ -238,7 +241,8 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
                 host.probe(EvaluationProbe.PENDING_OUTCOMES_ASSUMED);
             }
             databaseTestNanos = host.now() + host.limits().electionTimeoutMinNanos();
-            job = new EvaluationJob(host, ports, application.evaluator(), stamper.basis(), this::onResult);
+            Evaluator.Basis basis = stamper.basis(budget.headroom());
+            job = new EvaluationJob(host, ports, application.evaluator(), basis, this::onResult);
             job.start(pending, calls);
         }
 
@@ -275,9 +279,11 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             return new Evaluator.Call(request, null, nextSeed(), call.timedOut);
         }
 
-        /** The process id is random, and differs between the groups of a host. */
+        /** The process id differs between the groups of a host. Only the key is secret. */
         private StateDigest nextSeed() {
-            return StateDigest.of(new Digest().add(host.processId()).add(++evaluations));
+            Digest unique = new Digest().add(host.processId()).add(++evaluations);
+            StateDigest key = ports.process().randomKey();
+            return new StateDigest(key.high() ^ unique.high(), key.low() ^ unique.low());
         }
 
         private void checkJob() {
@@ -293,6 +299,9 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
         }
 
         private void onResult(EvaluationJob.Result result) {
+            if (job.awaitsUpgrade()) {
+                versions.onCallPostponed();
+            }
             int count = result.outcomes().size();
             List<QueuedCall> ended = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {

@@ -17,16 +17,32 @@ public final class TimerTable implements Iterable<TimerTable.Timer> {
     static final TimerTable EMPTY = new TimerTable(
             SortedTree.empty(String::compareTo),
             SortedTree.empty(Comparator.comparingLong(Timer::deadlineNanos).thenComparing(Timer::id)),
-            false);
+            false,
+            0);
+
+    /** The timer, its id and the nodes of both trees. */
+    private static final int OVERHEAD_BYTES = 176;
 
     private final SortedTree<String, Timer> byId;
     private final SortedTree<Timer, Timer> byDeadline;
     private final boolean used;
+    private final long bytes;
 
-    private TimerTable(SortedTree<String, Timer> byId, SortedTree<Timer, Timer> byDeadline, boolean used) {
+    private TimerTable(SortedTree<String, Timer> byId, SortedTree<Timer, Timer> byDeadline, boolean used, long bytes) {
         this.byId = byId;
         this.byDeadline = byDeadline;
         this.used = used;
+        this.bytes = bytes;
+    }
+
+    /** About what a pending timer takes of the heap. */
+    public static long bytesOf(String id) {
+        return OVERHEAD_BYTES + (long) Character.BYTES * id.length();
+    }
+
+    /** The sum of {@link #bytesOf} over all timers. */
+    long bytes() {
+        return bytes;
     }
 
     /** The number of timers. */
@@ -60,12 +76,18 @@ public final class TimerTable implements Iterable<TimerTable.Timer> {
 
     TimerTable with(Timer timer) {
         TimerTable others = without(timer.id());
-        return new TimerTable(others.byId.with(timer.id(), timer), others.byDeadline.with(timer, timer), true);
+        return new TimerTable(
+                others.byId.with(timer.id(), timer),
+                others.byDeadline.with(timer, timer),
+                true,
+                others.bytes + bytesOf(timer.id()));
     }
 
     TimerTable without(String id) {
         Timer timer = byId.get(id);
-        return timer == null ? this : new TimerTable(byId.without(id), byDeadline.without(timer), true);
+        return timer == null
+                ? this
+                : new TimerTable(byId.without(id), byDeadline.without(timer), true, bytes - bytesOf(id));
     }
 
     void writeTo(DataOutputStream out) throws IOException {
@@ -78,7 +100,7 @@ public final class TimerTable implements Iterable<TimerTable.Timer> {
 
     static TimerTable read(DataInputStream in) throws IOException {
         // Only a view that is not the initial one is stored.
-        TimerTable table = new TimerTable(EMPTY.byId, EMPTY.byDeadline, true);
+        TimerTable table = new TimerTable(EMPTY.byId, EMPTY.byDeadline, true, 0);
         for (int count = in.readInt(); count > 0; count--) {
             table = table.with(new Timer(in.readLong(), Encodable.readString(in)));
         }

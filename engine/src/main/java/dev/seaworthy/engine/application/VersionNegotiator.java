@@ -2,7 +2,9 @@ package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.EvaluationProbe;
+import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Raises the cluster's version of the application to the newest one that all members support. While the leader's code
@@ -21,14 +24,21 @@ import java.util.Map;
  * <p>It also switches an application with an evaluator to outcomes, which rules out older releases. A cluster that has
  * commands switches with its next version, if all members support that. A new one switches before its first command,
  * unless a member says that it cannot. That command waits for one round, but not for a member that is down.
+ *
+ * <p>A leader that has to postpone calls until the upgrade hands over to a voter with the older code, which can run
+ * them.
  */
 final class VersionNegotiator implements ReplicaExtension {
     private record Support(int version, boolean hasOutcomes) {}
 
     private static final Support NONE = new Support(0, false);
 
+    /** In election timeouts. A transfer blocks commands, and a priority or a host's balance may undo it. */
+    private static final int HANDOVER_PAUSE_TIMEOUTS = 10;
+
     private final HostedApplication application;
     private final CommandPrefix prefix;
+    private final EvaluationListener listener;
     private final Map<Member, Support> replies = new LinkedHashMap<>();
     private ExtensionHost host;
     private long round;
@@ -52,9 +62,15 @@ final class VersionNegotiator implements ReplicaExtension {
     /** The term in which that switch was decided, but did not fit into the log; 0 if it is not to be repeated. */
     private long refusedTerm;
 
-    VersionNegotiator(HostedApplication application, CommandPrefix prefix) {
+    /** The term in which a call was postponed since the last handover; 0 if there is none. */
+    private long postponedTerm;
+
+    private long nextHandoverNanos;
+
+    VersionNegotiator(HostedApplication application, CommandPrefix prefix, EvaluationListener listener) {
         this.application = application;
         this.prefix = prefix;
+        this.listener = listener;
     }
 
     @Override
@@ -148,8 +164,26 @@ final class VersionNegotiator implements ReplicaExtension {
         }
     }
 
+    /** This leader has postponed a call while its code is newer than the cluster's version. */
+    void onCallPostponed() {
+        postponedTerm = host.core().term();
+    }
+
+    private void handOverIfOlder(Member member, Support support) {
+        if (postponedTerm == host.core().term()
+                && host.now() >= nextHandoverNanos
+                && support.version() == application.view().version()
+                && host.core().configuration().isVoter(member)) {
+            postponedTerm = 0;
+            nextHandoverNanos =
+                    host.now() + HANDOVER_PAUSE_TIMEOUTS * host.limits().electionTimeoutMaxNanos();
+            host.replica().transferLeadership(member.nodeId(), outcome -> {});
+        }
+    }
+
     private void onReply(Member from, Support support) {
         replies.put(from, support);
+        handOverIfOlder(from, support);
         if (!support.hasOutcomes() && isCommandWaiting()) {
             host.probe(EvaluationProbe.SWITCH_DECLINED);
             declinedTerm = host.core().term();
@@ -200,6 +234,13 @@ final class VersionNegotiator implements ReplicaExtension {
     }
 
     private void upgradeTo(int version) {
+        Optional<String> objection =
+                Optional.ofNullable(application.evaluator()).flatMap(it -> it.objectionToUpgrade(version));
+        if (objection.isPresent()) {
+            listener.onPostponed(Evaluator.UPGRADE_TIMER, objection.get());
+            listener.onCall(Evaluator.UPGRADE_TIMER).accept(EvaluationListener.Ending.POSTPONED);
+            return;
+        }
         host.replica().propose(prefix.add(new ApplicationCommand.Upgrade(version).encode()), outcome -> {});
     }
 

@@ -94,6 +94,11 @@ public final class EvaluationJob {
         failure = cause;
     }
 
+    /** See {@link Evaluator.Batch#awaitsUpgrade}. */
+    public boolean awaitsUpgrade() {
+        return batch.awaitsUpgrade();
+    }
+
     /** When {@link #check} is due. */
     public long nextDeadlineNanos() {
         return watchdog.nextDeadlineNanos();

@@ -12,11 +12,16 @@ public interface EvaluationListener {
         REJECTED,
         /** Before its rules have run. */
         REFUSED,
+        /** Without an effect, for a reason that will pass. */
+        POSTPONED,
         /** With a bug, a timeout or a limit. */
         FAILED
     }
 
     void onFailure(CallFailure failure);
+
+    /** A call has ended as {@link Ending#POSTPONED}. A timer fires again by itself. */
+    default void onPostponed(String method, String reason) {}
 
     /**
      * Returns what is notified when this call ends.

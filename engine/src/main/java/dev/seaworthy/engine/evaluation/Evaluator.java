@@ -2,6 +2,7 @@ package dev.seaworthy.engine.evaluation;
 
 import dev.seaworthy.engine.session.StateDigest;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Computes what calls do, without changing the state. Called on the replica's thread, and must not block; the work is
@@ -42,6 +43,29 @@ public interface Evaluator {
         return StateStatistics.NONE;
     }
 
+    /** The reason if the cluster must not move to this version yet, because the applied state would lose data. */
+    default Optional<String> objectionToUpgrade(int version) {
+        return Optional.empty();
+    }
+
+    /** What the rows of the applied state take of the heap. */
+    default HeapUsage heapUsage() {
+        return HeapUsage.NONE;
+    }
+
+    /** The limit of the {@link StateBudget} for its calls; 0 for the default. Thread-safe. */
+    default long stateBytesMax() {
+        return 0;
+    }
+
+    /** Called after every run: whether all outcomes that are applied from now on are this process's own. */
+    default void onLeadership(boolean leads) {}
+
+    /** A query that the replica should answer for itself when it has time; null if there is none. */
+    default byte[] backgroundQuery() {
+        return null;
+    }
+
     /** For how long a call may run without {@linkplain Task#progress progress}. */
     long timeoutNanos();
 
@@ -57,14 +81,19 @@ public interface Evaluator {
      * @param version the cluster's version of the application
      * @param epochMillis the wall clock
      */
-    record Basis(int version, long term, long epochMillis) {}
+    record Basis(int version, long term, long epochMillis, Headroom headroom) {
+        /** For a state that may grow without a limit. */
+        public Basis(int version, long term, long epochMillis) {
+            this(version, term, epochMillis, Headroom.UNLIMITED);
+        }
+    }
 
     /**
      * A command or a timer.
      *
      * @param request an encoded {@link AuthenticatedRequest}; null for a timer
      * @param timerId null for a command
-     * @param seed of its random values
+     * @param seed of its random values, which must not be revealed
      * @param timedOut whether an earlier batch has given it up, so that it must fail without running
      */
     record Call(byte[] request, String timerId, StateDigest seed, boolean timedOut) {}
@@ -95,6 +124,11 @@ public interface Evaluator {
 
         /** Returns the outcome of a call, also of a failed one; null for a timer that is changed or suspended. */
         byte[] evaluate(Call call);
+
+        /** Whether it has postponed a call while the cluster's version is below that of its code. Thread-safe. */
+        default boolean awaitsUpgrade() {
+            return false;
+        }
 
         /** Releases the state. Called last, also after an exception. */
         void close();

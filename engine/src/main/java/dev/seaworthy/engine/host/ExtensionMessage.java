@@ -68,6 +68,8 @@ public enum ExtensionMessage {
     SPLIT_BRAIN_NOTICE,
     /** A leader whose commits are slow reports how long they take. */
     COMMIT_LATENCY,
+    /** A follower whose process is at a limit for the state of services reports what is left. */
+    STATE_HEADROOM,
     /** Stands for every message of a newer release. It is never sent, and stays last. */
     UNKNOWN;
 

@@ -41,7 +41,7 @@ final class CoreRuntime implements AutoCloseable {
     private final CoreEvents events;
     private final WatchDispatcher watches;
     private final RelayChannels relays;
-    private final EvaluationRuntime evaluation;
+    final EvaluationRuntime evaluation;
     private final boolean isTyped;
 
     /** What the runtime shares with the rest of its member. */

@@ -141,6 +141,7 @@ public final class GroupServer implements AutoCloseable {
             HostMetrics metrics = new HostMetrics(meters);
             events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
             host = startHost(wanted, identity);
+            evaluation.useBudget(space);
             resources.add(host::stopNow);
             addresses = new HostAddresses(
                     host, settings.peerAddress(), settings.peers, settings.directory, threads.files());

@@ -144,6 +144,7 @@ public final class KvServer implements AutoCloseable {
             StateMachine application = openApplication(options.data(), member, builder);
             core = new CoreRuntime(application, member);
             resources.add(core::close);
+            builder.shareSpaceBudget(core.evaluation::useBudget);
             MonitoredMember monitored =
                     new MonitoredMember(self, options.version(), options.data(), core.events()::view, meters);
             ops = monitored.pages(GrpcServices.ETCD_VERSION);

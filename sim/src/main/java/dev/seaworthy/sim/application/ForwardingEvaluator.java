@@ -98,6 +98,11 @@ public class ForwardingEvaluator implements Evaluator {
     }
 
     @Override
+    public void onLeadership(boolean leads) {
+        inner.onLeadership(leads);
+    }
+
+    @Override
     public long timeoutNanos() {
         return inner.timeoutNanos();
     }
@@ -130,6 +135,11 @@ public class ForwardingEvaluator implements Evaluator {
         @Override
         public byte[] evaluate(Call call) {
             return inner.evaluate(call);
+        }
+
+        @Override
+        public boolean awaitsUpgrade() {
+            return inner != null && inner.awaitsUpgrade();
         }
 
         @Override

@@ -31,6 +31,7 @@ public final class SimEvaluation {
     private final DrawSequence draws;
     private final EvaluationLimits limits;
     private final GroupMemory memory;
+    private final EvaluationPorts.Shared process = EvaluationPorts.Shared.unlimited();
     private boolean hangs;
 
     /** Creates the workers of a process that starts. */
@@ -72,7 +73,7 @@ public final class SimEvaluation {
             Runnable job = () -> run(work, () -> replica.accept(done), stuck);
             later(waitNanos(), onDisk ? () -> world.machine(node).database().unlessStalled(job) : job);
         };
-        return new EvaluationPorts(workers, failure -> onFailure(failure, stuck), memory, groupId, limits);
+        return new EvaluationPorts(workers, failure -> onFailure(failure, stuck), memory, groupId, limits, process);
     }
 
     /** For how long a job waits for a worker. Like a call that hangs, a long wait holds up the calls of all members. */

@@ -42,6 +42,17 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
         return progress == null ? firstRow(tablePrefix, tx) == null : Arrays.equals(progress, READY);
     }
 
+    /** The key from which the rows of its table may lack entries; null if the index is ready. */
+    static byte[] firstUnfilledKey(IndexFormat<?, ?, ?> index, OpenTransaction tx) {
+        byte[] progress = tx.read(index.taskKey);
+        return progress == null ? index.table.prefix : Arrays.equals(progress, READY) ? null : progress;
+    }
+
+    /** Whether the filling of an index has failed. */
+    static boolean isParked(IndexFormat<?, ?, ?> index, OpenTransaction tx) {
+        return tx.read(TableFormat.PARKED.encodeKey(FILL.name() + " " + index.name)) != null;
+    }
+
     /** Reports the fills that an outcome has begun or completed. */
     static void report(CallOutcome outcome, CallObserver observer) {
         String prefix = FILL.name() + " ";

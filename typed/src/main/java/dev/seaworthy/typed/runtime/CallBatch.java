@@ -1,10 +1,11 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
-import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -19,7 +20,12 @@ import java.util.stream.Stream;
 
 /** Evaluates commands and timers, each on the state that the one before has left. That state is then dropped. */
 final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.Batch {
+    // A postponed timer waits for half as long as it is overdue, within these bounds.
+    private static final long RETRY_MILLIS_MIN = 100;
+    private static final long RETRY_MILLIS_MAX = 10_000;
+
     private final SchemaGuard schemas;
+    private final GrowthLimit growth;
     private final Evaluator.Basis basis;
 
     /** The replica has chosen the due timers before it has applied the outcomes that change these. */
@@ -33,9 +39,12 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
     /** Whether the next outcome may have to begin a background task. The version does not change during a batch. */
     private boolean checksTasks;
 
+    private volatile boolean awaitsUpgrade;
+
     CallBatch(ServiceEvaluator evaluator, Evaluator.Basis basis, EvaluationListener listener) {
         super(evaluator, listener);
         this.basis = basis;
+        growth = new GrowthLimit(basis.headroom());
         schemas = evaluator.dispatcher().schemas;
         checksTasks = definition.hasBackgroundTasks();
         offersSchema = !schemas.toStamp(basis.version()).isEmpty();
@@ -43,12 +52,14 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
 
     @Override
     public void open(List<Evaluator.Pending> pending) {
-        state = view.open();
+        state = openState();
         for (Evaluator.Pending entry : pending) {
             CallOutcome outcome = CallOutcome.decode(entry.outcome());
             outcome.addTimersTo(changedTimers);
             if (entry.index() > state.position()) {
+                State before = state;
                 state = outcome.assumeOn(state, entry.index());
+                growth.add(before.rows(), state.rows(), outcome);
             }
         }
     }
@@ -63,17 +74,27 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
     }
 
     @Override
+    public boolean awaitsUpgrade() {
+        return awaitsUpgrade;
+    }
+
+    @Override
     public void close() {
         view.close();
     }
 
     /** One call: the library's own changes before and after it, and those of the rules. */
-    private final class Evaluation {
+    private final class Evaluation implements ContainedCall.Admission {
         private final Evaluator.Call call;
         private final boolean isFirst = state.position() == 0;
+        private final Rows first = state.rows();
         private final SortedMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
         private final List<Effect> effectsOfLibrary = new ArrayList<>();
         private boolean isEarly;
+        private String method;
+
+        /** Null for a command. */
+        private PendingTimer timer;
 
         /** Null unless the call is a message of another group that has not been executed before. */
         private IncomingMessage incoming;
@@ -92,7 +113,8 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             State before = state;
             Map<byte[], byte[]> ofLibrary = new TreeMap<>(changes);
             ContainedCall contained = new ContainedCall(
-                    replica, control, new AuthenticatedRequest(authenticated.sender(), request), call.timerId());
+                    CallBatch.this, new AuthenticatedRequest(authenticated.sender(), request), call.timerId());
+            method = contained.method;
             Execution.Result result;
             if (earlierAnswer.isPresent()) {
                 incoming = null;
@@ -101,7 +123,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                 // It was reported when it timed out.
                 result = contained.fail(state, Failures.timeout(definition, contained.method, call.timerId()));
             } else {
-                result = runAndReport(contained, state, call.seed(), this::refusalOf);
+                result = runAndReport(contained, state, call.seed(), this);
             }
             try {
                 return end(contained, result, request);
@@ -118,7 +140,14 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         private byte[] end(ContainedCall contained, Execution.Result result, byte[] request) {
             state = result.state();
             changes.putAll(result.changes());
-            if (contained.failure != null && call.timerId() != null) {
+            if (result.isPostponed()) {
+                awaitsUpgrade = basis.version() < definition.contract.version();
+                // The call may be waiting for their memory, and only new keys would delete them otherwise.
+                write(tx -> new IdempotencyKeys(definition.options.keyRetention(), tx).deleteExpired());
+            }
+            if (timer != null && contained.mustBeRepeated(result)) {
+                write(this::postponeTimer);
+            } else if (timer != null && contained.failure != null) {
                 write(tx -> new ParkedTimers(tx).park(contained.failure, request));
             }
             byte[] reply = incoming == null ? result.reply() : consume(contained, result);
@@ -139,15 +168,21 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             byte[] bytes = outcome.encode();
             HeapGuard.requireRoomToApply(bytes.length);
             outcome.addTimersTo(changedTimers);
+            growth.add(first, state.rows(), outcome);
             return bytes;
+        }
+
+        /** The timer keeps its row, and so the time at which it was due. */
+        private void postponeTimer(OpenTransaction tx) {
+            long overdueMillis = state.epochMillis() - timer.dueMillis();
+            Duration delay = Duration.ofMillis(Math.clamp(overdueMillis / 2, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX));
+            tx.write(TableFormat.TIMERS.encodeKey(call.timerId()), timer.encode());
+            tx.effects.add(new Effect.Schedule(call.timerId(), delay));
         }
 
         /** Returns the reply for the relay, which repeats a message that has failed through no fault of its own. */
         private byte[] consume(ContainedCall contained, Execution.Result result) {
-            boolean waitsForStuckCalls = contained.failure != null
-                    && contained.failure.cause() == CallFailure.Cause.TIMEOUT
-                    && !call.timedOut();
-            if (result.isTemporary() || waitsForStuckCalls) {
+            if (contained.mustBeRepeated(result)) {
                 return result.reply();
             }
             boolean hadEffect = contained.execution != null && contained.failure == null && result.thrown() == null;
@@ -162,7 +197,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             if (call.timerId() != null) {
                 byte[] key = TableFormat.TIMERS.encodeKey(call.timerId());
                 byte[] row = state.rows().get(key);
-                PendingTimer timer = row == null && call.timerId().equals(Evaluator.UPGRADE_TIMER)
+                timer = row == null && call.timerId().equals(Evaluator.UPGRADE_TIMER)
                         ? BackgroundTasks.AFTER_UPGRADE
                         : PendingTimer.decode(row);
                 request = timer.request();
@@ -187,9 +222,16 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             return request;
         }
 
-        private byte[] refusalOf(Request request) {
+        @Override
+        public byte[] refusalOf(Request request) {
             isEarly = request.isEarly(isFirst, state);
             return request.refusal(isFirst, state, basis.term());
+        }
+
+        @Override
+        public String objectionTo(Execution.Result result) {
+            GrowthLimit.Priority priority = GrowthLimit.Priority.of(method, call.timerId(), incoming != null);
+            return control.fromDatabase(() -> growth.objectionTo(first, result, call.timerId(), priority));
         }
 
         private OpenTransaction newTransaction() {

@@ -21,6 +21,7 @@ final class ContainedCall {
     private final CallControl control;
     private final byte[] request;
     private final RecentCalls recentCalls;
+    private final IndexVerifier.Check indexes;
     private final String timerId;
     private Principal sender;
     private boolean hasReadCaller;
@@ -35,17 +36,31 @@ final class ContainedCall {
     /** What an operator should know; null if nothing has gone wrong. */
     CallFailure failure;
 
-    /** Refuses a request before its rules run. */
-    interface Precondition {
-        /** Returns the reply of the refusal; null if there is none. */
-        byte[] check(Request request);
+    /** Whether that failure is none of this call, so that a timer or a message must wait until it is corrected. */
+    private boolean isBlocked;
+
+    /** Decides whether a call may take effect. */
+    interface Admission {
+        /** For queries. */
+        Admission ALL = new Admission() {};
+
+        /** Returns the reply if the rules must not run; otherwise null. */
+        default byte[] refusalOf(Request request) {
+            return null;
+        }
+
+        /** Returns the reason if this result cannot be stored now; otherwise null. */
+        default String objectionTo(Execution.Result result) {
+            return null;
+        }
     }
 
     /** @param timerId null unless a timer makes the call */
-    ContainedCall(Dispatcher replica, CallControl control, AuthenticatedRequest authenticated, String timerId) {
-        definition = replica.definition;
-        recentCalls = replica.recentCalls;
-        this.control = control;
+    ContainedCall(ServiceEvaluator.ServiceTask task, AuthenticatedRequest authenticated, String timerId) {
+        definition = task.definition;
+        recentCalls = task.replica.recentCalls;
+        control = task.control;
+        indexes = task.indexes;
         request = authenticated.bytes();
         sender = authenticated.sender();
         this.timerId = timerId;
@@ -57,7 +72,7 @@ final class ContainedCall {
      * @param seed null for a query
      * @throws StoreException if the database has failed
      */
-    Execution.Result run(State state, StateDigest seed, Precondition precondition) {
+    Execution.Result run(State state, StateDigest seed, Admission admission) {
         control.onCallBegun(method, timerId);
         Execution.Result result;
         Semaphore permit = null;
@@ -65,13 +80,13 @@ final class ContainedCall {
             // A cancellation before the beginning has interrupted no thread.
             control.requireWanted();
             permit = definition.concurrency.admit(method, definition.stuckCalls, control);
-            result = permit == null
-                    ? fail(state, Failures.stuck(method, timerId))
-                    : decodeAndRun(state, seed, precondition);
+            isBlocked = permit == null;
+            result = isBlocked ? fail(state, Failures.stuck(method, timerId)) : decodeAndRun(state, seed, admission);
         } catch (RulesFailedException e) {
             result = fail(state, Failures.thrown(method, timerId, e.getCause()));
         } catch (Throwable e) {
             // Other languages throw checked exceptions anywhere.
+            isBlocked = e instanceof IndexVerifier.MismatchException;
             result = fail(state, Failures.thrown(method, timerId, e));
         } finally {
             control.onCallEnded();
@@ -83,17 +98,13 @@ final class ContainedCall {
         return result;
     }
 
-    private Execution.Result decodeAndRun(State state, StateDigest seed, Precondition precondition) {
+    private Execution.Result decodeAndRun(State state, StateDigest seed, Admission admission) {
         ServiceMethod.Kind kind = seed == null
                 ? ServiceMethod.Kind.QUERY
                 : timerId == null ? ServiceMethod.Kind.COMMAND : ServiceMethod.Kind.TIMER;
         Request decoded;
         try {
-            decoded = Request.decode(
-                    definition.contractOf(method),
-                    kind,
-                    request,
-                    seed == null ? definition.contract.version() : state.version());
+            decoded = Request.decode(definition.contractOf(method), kind, request, definition.contract.version());
         } catch (InvalidValueException | LimitExceededException e) {
             if (timerId != null) {
                 throw e;
@@ -113,28 +124,49 @@ final class ContainedCall {
             }
             sender = new Principal(client.name(), client.isRestricted() || sender.isRestricted());
         }
-        byte[] refusal = precondition.check(decoded);
+        byte[] refusal = admission.refusalOf(decoded);
         if (refusal != null) {
             return Execution.Result.without(state, refusal, null);
         }
-        return decoded.key() == null || seed == null
-                ? execute(state, seed, decoded)
-                : executeOnce(state, seed, decoded);
+        if (seed == null) {
+            return execute(state, null, decoded);
+        }
+        int needed = versionNeededBy(decoded, state);
+        if (needed > state.version()) {
+            return Execution.Result.postponed(state, Failures.needsVersion("this call", needed, state.version()));
+        }
+        Execution.Result result =
+                decoded.key() == null ? execute(state, seed, decoded) : executeOnce(state, seed, decoded);
+        String objection = result.changes().isEmpty() ? null : admission.objectionTo(result);
+        return objection == null ? result : Execution.Result.postponed(state, objection);
+    }
+
+    /** A typed client states the same version with its command, but other clients and timers do not. */
+    private int versionNeededBy(Request decoded, State state) {
+        Contract contract = definition.contract;
+        return state.version() >= contract.version()
+                        || !definition.declares(decoded.invocation().method())
+                ? 1
+                : Math.max(decoded.encode(contract.version()).version(), contract.minimumVersion());
     }
 
     private Execution.Result executeOnce(State state, StateDigest seed, Request decoded) {
         // Before the rules run, because they may change an array among their arguments.
-        byte[] digest = IdempotencyKeys.digestOf(decoded);
-        byte[] digestWithCaller = IdempotencyKeys.withCaller(digest, sender.name());
+        byte[] ofCall = IdempotencyKeys.digestOf(decoded);
+        byte[] digestWithCaller = IdempotencyKeys.withCaller(ofCall, sender.name());
+        // Administrators may read everything, so their processes may repeat each other's calls.
+        byte[] digest = sender.isRestricted() ? digestWithCaller : ofCall;
         OpenTransaction before = new OpenTransaction(definition, state, seed, control);
-        byte[] known = new IdempotencyKeys(definition.options.keyRetention(), before)
-                .replyTo(decoded.key(), digest, digestWithCaller, state.position());
+        IdempotencyKeys keys = new IdempotencyKeys(definition.options.keyRetention(), before);
+        byte[] known = keys.replyTo(decoded.key(), digest, digestWithCaller, state.position());
         if (known != null) {
             isRepetition = !Reply.statusOf(Reply.withoutPosition(known)).equals(Reply.KEY_IN_USE);
             return Execution.Result.without(state, known, null);
         }
-        Execution.Result result = execute(state, seed, decoded);
-        if (failure != null || result.isTemporary()) {
+        Execution.Result result = keys.objectionToNewKey()
+                .map(reason -> Execution.Result.postponed(state, reason))
+                .orElseGet(() -> execute(state, seed, decoded));
+        if (failure != null || result.isPostponed()) {
             // A repetition may succeed later, or when the rules are corrected.
             return result;
         }
@@ -149,17 +181,18 @@ final class ContainedCall {
                 after.changes,
                 result.bytes() + after.bytes(),
                 result.thrown(),
-                false);
+                null);
     }
 
     private Execution.Result execute(State state, StateDigest seed, Request decoded) {
-        Origin origin = new Origin(this::readCaller, sender.isRestricted(), recentCalls);
-        execution = new Execution(definition, state, seed, decoded.invocation(), origin);
+        Origin origin = new Origin(this::readCaller, sender.isRestricted(), recentCalls, indexes);
+        execution = new Execution(definition, state, seed, decoded.invocation(), origin, false);
         Execution.Result result = execution.runTraced(decoded.headers(), control);
         Exception thrown = result.thrown();
         if (thrown instanceof LimitExceededException
                 || thrown != null && decoded.invocation().method().isUnforeseen(thrown)) {
             failure = Failures.thrown(method, timerId, thrown);
+            return hidesMessage() ? fail(state, failure) : result;
         } else if (thrown != null && timerId != null) {
             failure = Failures.rejected(method, timerId, result.reply());
         }
@@ -171,9 +204,20 @@ final class ContainedCall {
         return sender.name();
     }
 
+    private boolean hidesMessage() {
+        return sender.isRestricted() && failure.cause() == CallFailure.Cause.EXCEPTION;
+    }
+
+    /** Whether a timer or a message with this result of {@link #run} must be repeated, and not given up. */
+    boolean mustBeRepeated(Execution.Result result) {
+        return result.isPostponed() || isBlocked;
+    }
+
     /** How the call has ended, with this result of {@link #run}. */
     EvaluationListener.Ending endingOf(Execution.Result result) {
-        if (failure != null && failure.cause() != CallFailure.Cause.REJECTED) {
+        if (result.isPostponed()) {
+            return EvaluationListener.Ending.POSTPONED;
+        } else if (failure != null && failure.cause() != CallFailure.Cause.REJECTED) {
             return EvaluationListener.Ending.FAILED;
         } else if (execution == null) {
             return isRepetition ? EvaluationListener.Ending.OK : EvaluationListener.Ending.REFUSED;
@@ -184,7 +228,7 @@ final class ContainedCall {
     /** The result of a call that does not run, or not to its end. */
     Execution.Result fail(State state, CallFailure cause) {
         failure = cause;
-        return refusal(state, cause.description());
+        return refusal(state, hidesMessage() ? Failures.withoutMessage(cause) : cause.description());
     }
 
     private static Execution.Result refusal(State state, String reason) {

@@ -34,6 +34,7 @@ public final class Definition {
     private static final List<Contract> BUILT_IN = List.of(
             Contract.of(TimerAdministration.class),
             Contract.of(BackgroundTimers.class),
+            Contract.of(IndexAdministration.class),
             Contract.of(ServiceAdministration.class),
             Contract.of(OutboxAdministration.class));
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
@@ -89,7 +90,7 @@ public final class Definition {
         Stream.of(contract.type().getAnnotationsByType(Retired.class)).forEach(this::retire);
         schemaText = schema.toString();
         retiresParts = schema.lastRetirement() > 0;
-        gauges = new Gauges.Layout(schema);
+        gauges = new Gauges.Layout(schema, retiredRows);
     }
 
     private void retire(Retired part) {
@@ -267,6 +268,11 @@ public final class Definition {
             return new Administrator(this, state, tx);
         } else if (owner == OutboxAdministration.class) {
             return new Outboxes(this, tx);
+        } else if (owner == IndexAdministration.class) {
+            return (IndexAdministration) () -> tx.guard.run(() -> {
+                tx.origin.indexes().advance();
+                return null;
+            });
         }
         return owner == BackgroundTimers.class ? new BackgroundTasks(this, tx) : ofUser.apply(tx);
     }

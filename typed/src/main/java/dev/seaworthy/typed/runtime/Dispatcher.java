@@ -32,6 +32,7 @@ final class Dispatcher {
     final SchemaGuard schemas;
     final Gauges gauges;
     final RecentCalls recentCalls;
+    final IndexVerifier indexes;
     private final CallObserver observer;
     private final Map<String, Long> failedTimers = new TreeMap<>();
     private State state = State.EMPTY;
@@ -51,6 +52,7 @@ final class Dispatcher {
         schemas = new SchemaGuard(definition);
         gauges = new Gauges(definition.gauges);
         recentCalls = new RecentCalls(definition.recentCalls);
+        indexes = new IndexVerifier(definition);
     }
 
     void trustSenders() {
@@ -67,11 +69,16 @@ final class Dispatcher {
     }
 
     void continueFrom(State stored) {
-        state = stored;
+        moveTo(stored);
         version = stored.version();
         changedBytes = 0;
         hasCommands = stored.position() > 0;
         schemaIndex = 0;
+    }
+
+    private void moveTo(State next) {
+        state = next;
+        gauges.onRows(next.rows());
     }
 
     boolean hasCommands() {
@@ -110,7 +117,8 @@ final class Dispatcher {
         if (definition.options.tableAccess() != TableAccess.NONE) {
             recentCalls.add(context.index(), outcome, state.rows());
         }
-        state = next;
+        indexes.onApplied(outcome, next.position());
+        moveTo(next);
         version = next.version();
         lacksTasks = false;
         hasCommands = true;
@@ -229,9 +237,9 @@ final class Dispatcher {
 
     private Execution.Result execute(CommandContext context, Invocation invocation, Digest seed, String caller) {
         seed.add(context.index()).add(context.timeNanos()).add(state.epochMillis());
-        Execution.Result result =
-                run(new Execution(definition, state, StateDigest.of(seed), invocation, Origin.unverified(caller)));
-        state = result.state();
+        Execution.Result result = run(
+                new Execution(definition, state, StateDigest.of(seed), invocation, Origin.unverified(caller), true));
+        moveTo(result.state());
         changedBytes += result.bytes();
         result.changes().forEach(gauges::onChange);
         result.effects().forEach(it -> it.applyTo(context));
@@ -255,8 +263,8 @@ final class Dispatcher {
         boolean isRestricted = !trustsSenders
                 || authenticated.sender().isRestricted()
                 || request.onBehalfOf() != null && request.onBehalfOf().isRestricted();
-        Origin origin = new Origin(() -> caller, isRestricted, recentCalls);
-        return run(new Execution(definition, committed, null, request.invocation(), origin))
+        Origin origin = new Origin(() -> caller, isRestricted, recentCalls, IndexVerifier.Check.NONE);
+        return run(new Execution(definition, committed, null, request.invocation(), origin, true))
                 .reply();
     }
 

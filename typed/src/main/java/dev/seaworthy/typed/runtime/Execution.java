@@ -1,8 +1,11 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +19,21 @@ import java.util.function.Function;
  * One call with all that it depends on. Running it changes nothing.
  *
  * @param seed of its random values; null for a query
+ * @param isReplicated whether the log has the command, and not its outcome. Every replica and every later release must
+ *     then compute the same, so nothing is postponed, and what the cluster's version cannot store is omitted
  */
-public record Execution(Definition definition, State state, StateDigest seed, Invocation invocation, Origin origin) {
+public record Execution(
+        Definition definition,
+        State state,
+        StateDigest seed,
+        Invocation invocation,
+        Origin origin,
+        boolean isReplicated) {
     /**
      * @param changes the rows that it has written, by key; null for one that it has removed
      * @param bytes about the memory that the changes take
      * @param thrown the business error, or the limit that was exceeded; null if the call has returned
-     * @param isTemporary whether the library has caused that, for a reason that will pass
+     * @param postponement the reason if the call was refused, but may succeed later; otherwise null
      */
     public record Result(
             State state,
@@ -31,9 +42,18 @@ public record Execution(Definition definition, State state, StateDigest seed, In
             Map<byte[], byte[]> changes,
             long bytes,
             Exception thrown,
-            boolean isTemporary) {
+            String postponement) {
         static Result without(State state, byte[] reply, Exception thrown) {
-            return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown, false);
+            return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown, null);
+        }
+
+        static Result postponed(State state, String reason) {
+            byte[] reply = Reply.ofRefusal(state.position(), Reply.TEMPORARY, reason);
+            return new Result(state, reply, List.of(), Collections.emptyMap(), 0, null, reason);
+        }
+
+        public boolean isPostponed() {
+            return postponement != null;
         }
 
         /** When a timer is due after this call, and what it calls; empty if it is not scheduled. */
@@ -55,7 +75,9 @@ public record Execution(Definition definition, State state, StateDigest seed, In
         Throwable failure = null;
         try {
             Result result = run(definition.rules, control);
-            failure = result.thrown();
+            failure = result.isPostponed()
+                    ? new CallFailedException(Kind.UNAVAILABLE, result.postponement(), null)
+                    : result.thrown();
             return result;
         } catch (RuntimeException | Error e) {
             failure = e instanceof RulesFailedException ? e.getCause() : e;
@@ -68,38 +90,51 @@ public record Execution(Definition definition, State state, StateDigest seed, In
     private Result run(Function<Transaction, ?> rules, CallControl control) {
         OpenTransaction transaction = new OpenTransaction(definition, state, seed, control);
         transaction.origin = origin;
+        transaction.isReplicated = isReplicated;
+        Result result = null;
         try {
-            return runWithinLimits(rules, transaction);
+            result = runWithinLimits(rules, transaction);
         } catch (LimitExceededException e) {
-            return undone(transaction, Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()), e);
+            result = Result.without(state, Reply.ofRefusal(state.position(), Reply.REFUSED, e.getMessage()), e);
+        } catch (RuntimeException e) {
+            if (transaction.postponement().isEmpty()) {
+                throw e;
+            }
         }
-    }
-
-    private Result undone(OpenTransaction transaction, byte[] reply, Exception thrown) {
-        return new Result(state, reply, List.of(), Collections.emptyMap(), 0, thrown, transaction.isTemporary(thrown));
+        return transaction.postponement().map(it -> Result.postponed(state, it)).orElse(result);
     }
 
     private Result runWithinLimits(Function<Transaction, ?> rules, OpenTransaction transaction) {
         ServiceMethod method = invocation.method();
-        // The answers of queries are not compared, so they need not wait for the cluster's version.
-        int version = seed == null ? definition.contract.version() : state.version();
+        // The answers of queries are not stored, so they need not wait for the cluster's version.
+        Encoder encoder = new Encoder(seed == null ? definition.contract.version() : transaction.encodingVersion());
         Object result;
         try {
             result = invocation.on(definition.targetOf(method, state, transaction, rules));
         } catch (Exception thrown) {
             transaction.guard.close();
             ErrorType error = method.errorOf(thrown).orElseThrow(() -> new RulesFailedException(invocation, thrown));
-            return undone(transaction, Reply.ofError(state.position(), version, error, thrown), thrown);
+            byte[] reply = Reply.ofError(state.position(), encoder, error, thrown);
+            requireVersionOfReply(encoder, transaction);
+            return Result.without(state, reply, thrown);
         }
         transaction.guard.close();
+        byte[] reply = Reply.ofResult(state.position(), encoder, method, result);
+        requireVersionOfReply(encoder, transaction);
         return new Result(
                 state.with(transaction.rows()),
-                Reply.ofResult(state.position(), version, method, result),
+                reply,
                 transaction.effects,
                 transaction.changes,
                 transaction.bytes(),
                 null,
-                false);
+                null);
+    }
+
+    private void requireVersionOfReply(Encoder encoder, OpenTransaction transaction) {
+        if (seed != null) {
+            var _ = transaction.requireVersion(encoder.versionUsed(), "a part of ", "its answer");
+        }
     }
 
     /** Reads a state as a query does. */

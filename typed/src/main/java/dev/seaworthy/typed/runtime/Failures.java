@@ -51,6 +51,17 @@ final class Failures {
                 null);
     }
 
+    /** What a caller who is no administrator may learn of an exception, whose message can contain any row. */
+    static String withoutMessage(CallFailure failure) {
+        return "it threw " + failure.thrown().getClass().getName() + ", which the server has logged as failure "
+                + failure.id();
+    }
+
+    static String needsVersion(String subject, int needed, int version) {
+        return subject + " needs version " + needed + ", but the cluster has version " + version
+                + ": try again when all members are upgraded";
+    }
+
     /** An exception's own methods are the user's code, too. */
     static String describe(Throwable thrown) {
         try {

@@ -1,5 +1,7 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.HeapUsage;
 import dev.seaworthy.engine.evaluation.StateStatistics;
 import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
@@ -7,6 +9,7 @@ import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -20,6 +23,9 @@ final class Gauges {
     private final Layout layout;
     private final AtomicReferenceArray<byte[]> values;
 
+    /** 0 for tables on disk. */
+    private volatile long heapBytes;
+
     /** The position of each pair. The replicas of a service share it. */
     static final class Layout {
         private final Map<byte[], Integer> slots = new TreeMap<>(Arrays::compareUnsigned);
@@ -28,7 +34,19 @@ final class Gauges {
         private final int suspended = add(State.SUSPENDED_KEY);
         private final int parked = add(PARKED_KEY);
 
-        Layout(Schema schema) {
+        /** By the names of the retired outboxes. */
+        private final Map<String, RetiredOutbox> retired = new TreeMap<>();
+
+        private record RetiredOutbox(int slot, int since) {}
+
+        /** @param retiredRows see {@link Definition#retiredRows} */
+        Layout(Schema schema, Map<String, Integer> retiredRows) {
+            retiredRows.forEach((table, since) -> {
+                if (table.startsWith(OutboxFormat.TABLE_PREFIX)) {
+                    String name = table.substring(OutboxFormat.TABLE_PREFIX.length());
+                    retired.put(name, new RetiredOutbox(add(OutboxFormat.sizeKeyOf(name)), since));
+                }
+            });
             schema.namesOf("table").forEach(it -> tables.put(it, add(TableFormat.SIZES.encodeKey(it))));
             schema.namesOf("outbox").forEach(it -> outboxes.put(it, add(OutboxFormat.sizeKeyOf(it))));
         }
@@ -54,6 +72,29 @@ final class Gauges {
         if (slot != null) {
             values.set(slot, value);
         }
+    }
+
+    void onRows(Rows rows) {
+        heapBytes = rows.base() == null ? rows.bytes() : 0;
+    }
+
+    /** See {@link Evaluator#heapUsage}. */
+    HeapUsage heapUsage() {
+        long bytes = heapBytes;
+        long ofOutboxes = 0;
+        for (int slot : layout.outboxes.values()) {
+            ofOutboxes += numberOf(values.get(slot));
+        }
+        return new HeapUsage(bytes, Math.min(bytes, ofOutboxes));
+    }
+
+    /** A retired outbox whose undelivered messages this version would delete. */
+    Optional<String> outboxLostIn(int version) {
+        return layout.retired.entrySet().stream()
+                .filter(it -> it.getValue().since() <= version
+                        && numberOf(values.get(it.getValue().slot())) > 0)
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     boolean isSuspended() {

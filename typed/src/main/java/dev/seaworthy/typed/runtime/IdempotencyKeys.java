@@ -6,7 +6,6 @@ import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.Json;
-import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The replies to the commands with an idempotency key, as one transaction sees them.
@@ -38,15 +38,12 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
     private record Expiry(long epochMillis, String key) {}
 
     /**
-     * The reply that makes running the rules unnecessary; null if the key is new. It belongs to one caller only if the
-     * rules have read that: otherwise processes with different certificates could not repeat each other's calls.
-     *
-     * @throws LimitExceededException if it is new, and there is no memory for it
+     * The reply that makes running the rules unnecessary; null if the key is new. A call with neither digest is
+     * refused, also that of another caller: keys of its own would execute twice what two processes repeat.
      */
     byte[] replyTo(String key, byte[] digest, byte[] digestWithCaller, long position) {
         byte[] row = tx.read(REPLIES.encodeKey(key));
         if (row == null || ByteBuffer.wrap(row).getLong() <= now()) {
-            requireMemory();
             return null;
         } else if (!hasDigest(row, digest) && !hasDigest(row, digestWithCaller)) {
             return Reply.ofRefusal(
@@ -84,20 +81,34 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
                 .array();
     }
 
-    private void requireMemory() {
+    /** The reason if there is no memory for another key. */
+    Optional<String> objectionToNewKey() {
         long bytesMax = RuntimeOptions.bytesMax(retention.bytesMax(), tx.rows());
-        if (tx.get(TOTAL, "").orElse(0L) >= bytesMax && expired(1).isEmpty()) {
-            throw new LimitExceededException(
-                    "the memory for idempotency keys, which Service.withKeyRetention sets,", bytesMax, "bytes");
-        }
+        return tx.get(TOTAL, "").orElse(0L) >= bytesMax && expired(1).isEmpty()
+                ? Optional.of("the memory for idempotency keys, which Service.withKeyRetention sets, exceeds the limit"
+                        + " of " + bytesMax + " bytes")
+                : Optional.empty();
+    }
+
+    private QueueHead head() {
+        return QueueHead.of(tx, EXPIRIES, "");
     }
 
     private List<Expiry> expired(int countMax) {
-        return new TableScan<>(tx.sourceOf(EXPIRIES))
+        return head().scan(tx.sourceOf(EXPIRIES))
                 .before(new Expiry(now() + 1, ""))
                 .keys()
                 .limit(countMax)
                 .toList();
+    }
+
+    /** Deletes a few of the keys that have expired. */
+    void deleteExpired() {
+        List<Expiry> expired = expired(DELETED_PER_KEY_MAX);
+        expired.forEach(this::delete);
+        if (!expired.isEmpty()) {
+            head().advanceTo(Rows.successor(EXPIRIES.encodeKey(expired.getLast())));
+        }
     }
 
     static Json itemOf(String key, byte[] row) {
@@ -139,7 +150,7 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
         if (earlier != null) {
             delete(new Expiry(ByteBuffer.wrap(earlier).getLong(), key));
         }
-        expired(DELETED_PER_KEY_MAX).forEach(this::delete);
+        deleteExpired();
         byte[] rest = Reply.withoutPosition(reply);
         byte[] row = ByteBuffer.allocate(HEADER_BYTES + rest.length)
                 .putLong(expiry.epochMillis())
@@ -150,6 +161,7 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
         long bytes = row.length + 2L * (expiryKey.length + Rows.OVERHEAD_BYTES);
         tx.write(REPLIES.encodeKey(key), row);
         tx.write(expiryKey, EXPIRIES.values.encode(bytes, 1));
+        head().onAdded(expiryKey);
         tx.add(TOTAL, "", bytes);
     }
 

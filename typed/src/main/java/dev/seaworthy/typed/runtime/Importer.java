@@ -51,6 +51,7 @@ record Importer(Definition definition, OpenTransaction tx) {
         State upgraded = new State(state.rows(), state.position(), definition.contract.version(), state.epochMillis());
         ItemWriter trial =
                 new ItemWriter(definition, new OpenTransaction(definition, upgraded, state.digest(), tx.guard.control));
+        new BackgroundTasks(definition, trial.tx()).beginNew();
         List<Json> results = new ArrayList<>();
         Set<String> unusedOutboxes = new HashSet<>();
         for (Json item : items) {

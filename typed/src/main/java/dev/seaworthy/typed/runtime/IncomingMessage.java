@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.runtime.OutboxAdministration.Channel;
@@ -42,6 +43,6 @@ record IncomingMessage(Channel from, Message message) {
     }
 
     static byte[] reply(long position, boolean hadEffect) {
-        return Reply.ofResult(position, 1, RECEIVE, hadEffect);
+        return Reply.ofResult(position, new Encoder(1), RECEIVE, hadEffect);
     }
 }

@@ -20,11 +20,15 @@ final class IndexFormat<I, K, V> {
 
     final TableFormat<I, Boolean> keys;
 
+    /** The key of its row in {@link TableFormat#TASKS}. */
+    final byte[] taskKey;
+
     IndexFormat(Index<I, K, V> index, TableFormat<K, V> table) {
         this.index = index;
         this.table = table;
         name = table.table.name() + "." + index.name();
         keys = new TableFormat<>(Table.of("#" + name, index.keyType(), Boolean.class));
+        taskKey = TableFormat.TASKS.encodeKey(name);
     }
 
     /** The beginning of the key of a row's entry; null if the row is null or has none. */

@@ -107,6 +107,7 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
         dispatcher.schemas.check(restored);
         dispatcher.continueFrom(restored);
         dispatcher.gauges.load(restored.rows());
+        dispatcher.indexes.restart();
     }
 
     @Override

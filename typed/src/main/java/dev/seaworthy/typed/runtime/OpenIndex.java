@@ -3,6 +3,7 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Scan;
 import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.store.RowCursor;
 import dev.seaworthy.typed.store.Rows;
 import java.util.Arrays;
 import java.util.Map;
@@ -11,9 +12,12 @@ import java.util.Map;
  * An index as one transaction sees it.
  *
  * <p>An entry counts only if its row exists and still has that key. So an index whose function was changed by mistake,
- * or whose table was salvaged, never yields a wrong row.
+ * or whose table was salvaged, never yields a wrong row. {@link IndexVerifier} finds the entries that are missing.
  */
 record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
+    /** A write reads so many rows that a unique index still lacks, and otherwise waits for the index. */
+    private static final int UNFILLED_ROWS_MAX = 1_000;
+
     /** The beginnings of a row's entry before and after a write; null where it has none. */
     record Change(OpenIndex<?, ?, ?> index, byte[] rowKey, byte[] before, byte[] after) {
         /** The error if another row has the new key of a unique index; otherwise null. */
@@ -48,7 +52,43 @@ record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
                         || Arrays.equals(tx.read(prefix), format.entryValue(rowKey))
                         || holderOf(prefix) == null
                 ? null
-                : new RejectedException("another row has this key of the unique index " + format.name);
+                : duplicate();
+    }
+
+    private RejectedException duplicate() {
+        return new RejectedException("another row has this key of the unique index " + format.name);
+    }
+
+    /** The error if a row that a new unique index still lacks has the key which a write gives a row; otherwise null. */
+    RejectedException conflictWithUnfilledRows(byte[] rowKey, V row) {
+        byte[] from = format.index.isUnique() ? BackgroundTasks.firstUnfilledKey(format, tx) : null;
+        byte[] prefix = from == null ? null : format.prefixOf(row);
+        byte[] stored = prefix == null ? null : tx.read(rowKey);
+        if (prefix == null || Arrays.equals(prefix, prefixOfStored(stored))) {
+            return null;
+        }
+        // Changing a row is the remedy for the duplicate that has stopped the filling.
+        long left = stored != null && BackgroundTasks.isParked(format, tx) ? Long.MAX_VALUE : UNFILLED_ROWS_MAX;
+        RowCursor cursor = tx.rows().scan(from, Rows.endOf(format.table.prefix), false);
+        for (var other = tx.guard.control.next(cursor); other != null; other = tx.guard.control.next(cursor)) {
+            if (Arrays.equals(prefix, prefixOfStored(other.getValue()))) {
+                return duplicate();
+            } else if (--left < 0) {
+                throw tx.notReady(format);
+            }
+        }
+        return null;
+    }
+
+    /** Null if the row is null, is invalid, or has no key. */
+    private byte[] prefixOfStored(byte[] stored) {
+        return stored == null ? null : storedPrefixOf(tx.decodeIfValid(format.table, stored));
+    }
+
+    /** Whether the index has the entry that this code would write for a stored row, which may be null. */
+    boolean hasEntryOf(byte[] rowKey, byte[] stored) {
+        byte[] prefix = prefixOfStored(stored);
+        return prefix == null || Arrays.equals(tx.read(format.entryKey(prefix, rowKey)), format.entryValue(rowKey));
     }
 
     /** The key of the row that has this key of a unique index; null if none has. */

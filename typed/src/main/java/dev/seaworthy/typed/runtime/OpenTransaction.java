@@ -1,6 +1,5 @@
 package dev.seaworthy.typed.runtime;
 
-import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.Declaration;
 import dev.seaworthy.typed.GroupOutbox;
@@ -12,6 +11,7 @@ import dev.seaworthy.typed.ServiceAction;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
+import dev.seaworthy.typed.codec.Encoder;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.Rows;
@@ -43,6 +43,9 @@ final class OpenTransaction implements Transaction {
 
     Origin origin = Origin.NONE;
 
+    /** See {@link Execution#isReplicated}. */
+    boolean isReplicated;
+
     private final Definition definition;
     private final int version;
 
@@ -56,7 +59,7 @@ final class OpenTransaction implements Transaction {
     private long draws;
     private long messages;
 
-    /** The last exception whose cause will pass; null if there was none. */
+    /** The first exception whose cause will pass; null if there was none. */
     private RuntimeException temporary;
 
     // A write needs the previous value, which the rules have usually just read.
@@ -76,14 +79,48 @@ final class OpenTransaction implements Transaction {
         return rows;
     }
 
-    /** Marks an exception as one whose cause will pass, and returns it. */
+    /**
+     * Marks an exception as one whose cause will pass, and returns it. The whole call is then refused, even if the
+     * rules catch the exception.
+     */
     RuntimeException temporary(RuntimeException e) {
-        temporary = e;
+        temporary = temporary == null ? e : temporary;
         return e;
     }
 
-    boolean isTemporary(Exception thrown) {
-        return thrown.equals(temporary);
+    /** Why the call has to be repeated later; empty if it need not. */
+    Optional<String> postponement() {
+        return Optional.ofNullable(isReplicated ? null : temporary).map(Exception::getMessage);
+    }
+
+    /**
+     * Refuses the call if the cluster has not reached a version.
+     *
+     * @return false if a replicated command must omit the effect instead, as the replicas with older code do
+     */
+    boolean requireVersion(int since, String kind, String name) {
+        if (since > version && !isReplicated) {
+            throw temporary(new RejectedException(Failures.needsVersion(kind + name, since, version)));
+        }
+        return since <= version;
+    }
+
+    /** The version whose parts are encoded. Using one that is newer than the cluster refuses the call. */
+    int encodingVersion() {
+        return isReplicated ? version : Math.max(version, definition.contract.version());
+    }
+
+    private <V> byte[] encode(ValueFormat<V> format, V value) {
+        Encoder encoder = new Encoder(encodingVersion());
+        byte[] json = format.encode(value, encoder);
+        var _ = requireVersion(encoder.versionUsed(), "a part of the ", format.name());
+        return json;
+    }
+
+    private Request.Encoded encode(Invocation call) {
+        Request.Encoded request = new Request(call).encode(encodingVersion());
+        var _ = requireVersion(request.version(), "its call of ", call.method().name());
+        return request;
     }
 
     /** About the memory that its changes take. */
@@ -138,12 +175,18 @@ final class OpenTransaction implements Transaction {
         boolean isReady = isReady(index);
         IndexFormat<I, K, V> format = definition.formatOf(index);
         if (!isReady) {
-            throw temporary(new RejectedException("the index " + format.name + " is not ready: try again when "
-                    + (index.since() > version
-                            ? "all members have version " + index.since() + ", and it is filled"
-                            : "it is filled")));
+            throw notReady(format);
         }
-        return new OpenIndex<>(format, this);
+        return guard.run(() -> {
+            origin.indexes().verify(format);
+            return new OpenIndex<>(format, this);
+        });
+    }
+
+    RuntimeException notReady(IndexFormat<?, ?, ?> format) {
+        int since = format.index.since();
+        return temporary(new RejectedException("the index " + format.name + " is not ready: try again when "
+                + (since > version ? "all members have version " + since + ", and it is filled" : "it is filled")));
     }
 
     @Override
@@ -167,15 +210,22 @@ final class OpenTransaction implements Transaction {
 
     /** Returns the conflict with a unique index, if that has prevented the write; otherwise null. */
     private <K, V> RejectedException put(TableFormat<K, V> format, K key, V value) {
-        if (format.table.since() > version) {
+        if (!requireVersion(format.table.since(), "the table ", format.table.name())) {
             return null;
         }
         byte[] rowKey = format.encodeKey(key);
-        byte[] row = format.values.encode(value, version);
+        byte[] row = encode(format.values, value);
         boolean isCurrent = version >= definition.contract.version();
         // An earlier version does not store the newer components.
         List<OpenIndex.Change> ofIndexes =
                 indexChanges(format, rowKey, () -> isCurrent ? value : format.values.decode(row, version));
+        for (IndexFormat<?, K, V> index : isReplicated ? List.<IndexFormat<?, K, V>>of() : format.indexes) {
+            origin.indexes().verify(index);
+            RejectedException conflict = new OpenIndex<>(index, this).conflictWithUnfilledRows(rowKey, value);
+            if (conflict != null) {
+                return conflict;
+            }
+        }
         for (OpenIndex.Change change : ofIndexes) {
             RejectedException conflict = change.conflict();
             if (conflict != null) {
@@ -184,7 +234,7 @@ final class OpenTransaction implements Transaction {
         }
         if (!write(rowKey, row)) {
             if (!isCurrent) {
-                format.requireStorable(key, version);
+                var _ = encode(format.keysAsValues, key);
             }
             add(TableFormat.SIZES, format.table.name(), 1);
         }
@@ -217,7 +267,7 @@ final class OpenTransaction implements Transaction {
     }
 
     /** A row that its record no longer accepts must remain replaceable. Its entries in indexes then do not count. */
-    private <V> V decodeIfValid(TableFormat<?, V> format, byte[] stored) {
+    <V> V decodeIfValid(TableFormat<?, V> format, byte[] stored) {
         try {
             return format.values.decode(stored, version);
         } catch (InvalidValueException e) {
@@ -303,7 +353,7 @@ final class OpenTransaction implements Transaction {
         return uuidOf(draw());
     }
 
-    private static UUID uuidOf(Digest bits) {
+    private static UUID uuidOf(StateDigest bits) {
         // RFC 9562, section 5.4: six bits are the version and the variant.
         return new UUID(bits.high() & ~0xF000L | 0x4000L, bits.low() >>> 2 | Long.MIN_VALUE);
     }
@@ -313,9 +363,12 @@ final class OpenTransaction implements Transaction {
         return List.copyOf(choices).get(randomInt(choices.size()));
     }
 
-    /** The JDK's generators do not promise the same numbers in every release. */
-    private Digest draw() {
-        return inCommand("random numbers", () -> new Digest(seed.high(), seed.low()).add(++draws));
+    private StateDigest draw() {
+        return inCommand("random numbers", () -> randomBits(++draws));
+    }
+
+    private StateDigest randomBits(long number) {
+        return isReplicated ? RandomBits.predictable(seed, number) : RandomBits.secure(seed, number);
     }
 
     @Override
@@ -335,7 +388,7 @@ final class OpenTransaction implements Transaction {
                 || invocation.method().kind() == ServiceMethod.Kind.QUERY) {
             throw new IllegalArgumentException(invocation.method().name() + " is no command or timer of this service");
         }
-        return new Request(invocation).encode(version).bytes();
+        return encode(invocation).bytes();
     }
 
     boolean schedule(String timerId, Duration delay, byte[] request) {
@@ -365,8 +418,8 @@ final class OpenTransaction implements Transaction {
     public <E> void publish(Topic<E> topic, E event) {
         inCommand("publish", () -> {
             ValueFormat<E> format = definition.formatOf(topic);
-            if (topic.since() <= version) {
-                byte[] json = format.encode(event, version);
+            if (requireVersion(topic.since(), "the topic ", topic.name())) {
+                byte[] json = encode(format, event);
                 count(json.length);
                 effects.add(new Effect.Publish(topic.name(), new String(json, StandardCharsets.UTF_8)));
             }
@@ -379,7 +432,7 @@ final class OpenTransaction implements Transaction {
         OutboxFormat format = requireAdded(outbox);
         guard.run(() -> {
             @SuppressWarnings("unchecked") // the format was made for this outbox
-            byte[] json = ((ValueFormat<M>) format.payloads).encode(message, version);
+            byte[] json = encode((ValueFormat<M>) format.payloads, message);
             return send(format, 0, new Request.Encoded(json, version), new byte[0]);
         });
     }
@@ -395,7 +448,7 @@ final class OpenTransaction implements Transaction {
             } else if (command.method().kind() != ServiceMethod.Kind.COMMAND) {
                 throw new IllegalArgumentException(command.method().name() + " is no command of this service");
             }
-            Request.Encoded request = new Request(command).encode(version);
+            Request.Encoded request = encode(command);
             int needed = Math.max(request.version(), Math.max(outbox.since(), definition.contract.minimumVersion()));
             return send(
                     format,
@@ -416,7 +469,7 @@ final class OpenTransaction implements Transaction {
 
     private Void send(OutboxFormat outbox, long groupId, Request.Encoded payload, byte[] ifRejected) {
         // Independent of the rules' own random values, which count upwards.
-        UUID uuid = uuidOf(new Digest(seed.high(), seed.low()).add(--messages));
+        UUID uuid = uuidOf(randomBits(--messages));
         new Outboxes(definition, this).add(outbox, groupId, uuid, payload, ifRejected);
         return null;
     }

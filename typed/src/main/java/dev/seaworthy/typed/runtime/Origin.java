@@ -7,8 +7,9 @@ import java.util.function.Supplier;
  *
  * @param caller gives the authenticated sender, or an empty name
  * @param isRestricted whether the methods of operators must refuse it
+ * @param indexes checks the indexes that it uses
  */
-record Origin(Supplier<String> caller, boolean isRestricted, RecentCalls recentCalls) {
+record Origin(Supplier<String> caller, boolean isRestricted, RecentCalls recentCalls, IndexVerifier.Check indexes) {
     static final String NO_ADMINISTRATOR = "only a user with the role root, or on hosts an administrator, may do this."
             + " The server must also get the service without a wrapper";
 
@@ -16,6 +17,6 @@ record Origin(Supplier<String> caller, boolean isRestricted, RecentCalls recentC
 
     /** For a call that no server has authenticated. */
     static Origin unverified(String caller) {
-        return new Origin(() -> caller, true, null);
+        return new Origin(() -> caller, true, null, IndexVerifier.Check.NONE);
     }
 }

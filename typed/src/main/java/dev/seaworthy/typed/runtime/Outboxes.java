@@ -10,6 +10,7 @@ import dev.seaworthy.typed.runtime.OutboxFormat.Part;
 import dev.seaworthy.typed.runtime.OutboxFormat.RowKey;
 import dev.seaworthy.typed.runtime.OutboxFormat.Sender;
 import dev.seaworthy.typed.runtime.OutboxFormat.Stored;
+import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -145,17 +146,21 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         return part.encodeKey(key);
     }
 
-    /** Begins after the removed rows, over which a scan on disk would have to step. */
+    /** Reads only from the first message to the last, because a scan on disk has to step over removed rows. */
     private Stream<Stored> firstOf(Channel channel) {
         OutboxFormat outbox = formatOf(channel);
-        return new TableScan<>(tx.sourceOf(outbox.messages))
-                .prefix(Part.MESSAGES, channel.group())
-                .after(new RowKey(
-                        Part.MESSAGES,
-                        channel.group(),
-                        headOf(outbox, channel.group()).acknowledged()))
+        Head head = headOf(outbox, channel.group());
+        return new TableScan<>(
+                        tx.sourceOf(outbox.messages),
+                        keyAfter(outbox, channel, head.acknowledged()),
+                        keyAfter(outbox, channel, head.sent()),
+                        false)
                 .values()
                 .limit(BATCH_MESSAGES_MAX);
+    }
+
+    private static byte[] keyAfter(OutboxFormat outbox, Channel channel, long id) {
+        return Rows.successor(outbox.messages.encodeKey(new RowKey(Part.MESSAGES, channel.group(), id)));
     }
 
     @Override
@@ -212,11 +217,16 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         put(outbox.senders, new RowKey(Part.SENDERS, from.group(), 0), new Sender(message.id(), rejections));
         if (!hadEffect) {
             put(outbox.rejections, new RowKey(Part.REJECTIONS, from.group(), message.id()), true);
-            new TableScan<>(tx.sourceOf(outbox.rejections))
+            QueueHead head = QueueHead.of(tx, outbox.rejections, Long.toString(from.group()));
+            head.scan(tx.sourceOf(outbox.rejections))
                     .prefix(Part.REJECTIONS, from.group())
                     .keys()
                     .limit(rejections > REJECTIONS_MAX ? 1 : 0)
-                    .forEach(oldest -> tx.write(outbox.rejections.encodeKey(oldest), null));
+                    .map(outbox.rejections::encodeKey)
+                    .forEach(oldest -> {
+                        tx.write(oldest, null);
+                        head.advanceTo(Rows.successor(oldest));
+                    });
         }
     }
 

@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  * failure as 64 bits, the method, the failure, and the request.
  */
 record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
-    /** A service may end every timer with a business error, so those are kept only while fewer are parked. */
-    private static final int REJECTED_MAX = 1_000;
-
     private record Row(ParkedTimer timer, byte[] request) {
         static Row decode(String id, byte[] row) {
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(row));
@@ -41,9 +38,7 @@ record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
     }
 
     void park(CallFailure failure, byte[] request) {
-        if (failure.cause() != CallFailure.Cause.REJECTED || tx.count(TableFormat.PARKED) < REJECTED_MAX) {
-            write(new ParkedTimer(failure.timerId(), failure.method(), failure.description(), tx.now()), request);
-        }
+        write(new ParkedTimer(failure.timerId(), failure.method(), failure.description(), tx.now()), request);
     }
 
     void write(ParkedTimer timer, byte[] request) {

@@ -131,7 +131,7 @@ public final class RecentCalls {
                 "timer",
                 call.head().timerId(),
                 "outcome",
-                isOk ? "ok" : hasFailed ? "failed" : "rejected",
+                isOk ? "ok" : call.status().equals(Reply.TEMPORARY) ? "postponed" : hasFailed ? "failed" : "rejected",
                 "error",
                 isOk || hasFailed ? null : call.status(),
                 isOk ? "result" : "detail",

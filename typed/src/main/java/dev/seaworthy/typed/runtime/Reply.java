@@ -27,6 +27,9 @@ public record Reply(long position, String status, Object result, Exception failu
     static final String OK = "+ok";
     static final String REFUSED = "-refused";
 
+    /** Refused for a reason that will pass. */
+    static final String TEMPORARY = "-later";
+
     /** Refused for its {@link Request#firstVersion}. */
     static final String TOO_EARLY = "-early";
 
@@ -35,20 +38,20 @@ public record Reply(long position, String status, Object result, Exception failu
 
     private static final Codec TEXT = Codecs.of(String.class, "a message");
 
-    static byte[] ofResult(long position, int version, ServiceMethod method, Object result) {
+    static byte[] ofResult(long position, Encoder encoder, ServiceMethod method, Object result) {
         try {
-            return encode(position, version, OK, method.result(), result);
+            return encode(position, encoder, OK, method.result(), result);
         } catch (InvalidValueException e) {
             throw e.in(method.name());
         }
     }
 
-    static byte[] ofError(long position, int version, ErrorType type, Exception error) {
-        return encode(position, version, type.name(), type.codec(), type.contentOf(error));
+    static byte[] ofError(long position, Encoder encoder, ErrorType type, Exception error) {
+        return encode(position, encoder, type.name(), type.codec(), type.contentOf(error));
     }
 
     static byte[] ofRefusal(long position, String status, String reason) {
-        return encode(position, 1, status, TEXT, reason);
+        return encode(position, new Encoder(1), status, TEXT, reason);
     }
 
     /** All of a reply that follows its position, which is not known when a call is evaluated. */
@@ -86,8 +89,8 @@ public record Reply(long position, String status, Object result, Exception failu
                 .array();
     }
 
-    private static byte[] encode(long position, int version, String status, Codec codec, Object content) {
-        return new Encoder(version).encode(out -> {
+    private static byte[] encode(long position, Encoder encoder, String status, Codec codec, Object content) {
+        return encoder.encode(out -> {
             out.json().writeStartArray();
             out.json().writeNumber(position);
             out.json().writeString(status);
@@ -121,7 +124,11 @@ public record Reply(long position, String status, Object result, Exception failu
             return type.create(in.read(status, type.codec()));
         } else if (status.startsWith("-")) {
             return new CallFailedException(
-                    StateMachineException.Kind.REFUSED, method.name() + " was refused: " + in.text(), null);
+                    status.equals(TEMPORARY)
+                            ? StateMachineException.Kind.UNAVAILABLE
+                            : StateMachineException.Kind.REFUSED,
+                    method.name() + " was refused: " + in.text(),
+                    null);
         }
         // An error that a newer version has added.
         in.json().skipChildren();

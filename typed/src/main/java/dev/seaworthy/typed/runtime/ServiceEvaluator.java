@@ -1,13 +1,17 @@
 package dev.seaworthy.typed.runtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.HeapUsage;
 import dev.seaworthy.engine.evaluation.StateStatistics;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.store.State;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +50,36 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
     }
 
     @Override
+    public Optional<String> objectionToUpgrade(int version) {
+        return dispatcher
+                .gauges
+                .outboxLostIn(version)
+                .map(outbox -> "version " + version + " retires the outbox " + outbox
+                        + ", which still has undelivered messages: let a member with the earlier code lead"
+                        + " until it has delivered them");
+    }
+
+    @Override
+    public HeapUsage heapUsage() {
+        return dispatcher.gauges.heapUsage();
+    }
+
+    @Override
+    public long stateBytesMax() {
+        return dispatcher.definition.options.stateBytesMax();
+    }
+
+    @Override
+    public void onLeadership(boolean leads) {
+        dispatcher.indexes.onLeadership(leads);
+    }
+
+    @Override
+    public byte[] backgroundQuery() {
+        return dispatcher.indexes.hasUncheckedRows() ? IndexAdministration.CHECK.getBytes(UTF_8) : null;
+    }
+
+    @Override
     public long timeoutNanos() {
         return TimeUnit.NANOSECONDS.convert(dispatcher.definition.options.callTimeout());
     }
@@ -66,11 +100,12 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
         final Definition definition;
         final CallControl control = new CallControl();
         final StateView view;
+        final IndexVerifier.Check indexes;
         private final CallObserver observer;
         private final EvaluationListener listener;
 
-        /** That of the state which was opened. */
-        volatile long position;
+        /** Null until it is opened. */
+        private volatile State applied;
 
         /** Gets the end of the current call. */
         private volatile Consumer<EvaluationListener.Ending> measured = ending -> {};
@@ -79,8 +114,14 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
             replica = evaluator.dispatcher;
             definition = replica.definition;
             view = evaluator.states.apply(control);
+            indexes = replica.indexes.checkOf(() -> applied, control);
             observer = evaluator.observer;
             this.listener = listener;
+        }
+
+        State openState() {
+            applied = view.open();
+            return applied;
         }
 
         @Override
@@ -98,13 +139,13 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
             CallFailure failure = control.timeOut(definition);
             listener.onFailure(failure);
             measured.accept(EvaluationListener.Ending.FAILED);
-            return Reply.ofRefusal(position, Reply.REFUSED, failure.description());
+            return Reply.ofRefusal(applied == null ? 0 : applied.position(), Reply.REFUSED, failure.description());
         }
 
         Execution.Result runAndReport(
-                ContainedCall call, State state, StateDigest seed, ContainedCall.Precondition precondition) {
+                ContainedCall call, State state, StateDigest seed, ContainedCall.Admission admission) {
             measured = listener.onCall(call.method);
-            Execution.Result result = call.run(state, seed, precondition);
+            Execution.Result result = call.run(state, seed, admission);
             if (!control.isCancelled()) {
                 measured.accept(call.endingOf(result));
             }
@@ -120,6 +161,9 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
                 if (call.execution != null) {
                     observer.onFailed(call.execution.invocation(), call.failure, isAnswered);
                 }
+            }
+            if (result.isPostponed()) {
+                listener.onPostponed(call.method, result.postponement());
             }
             if (isAnswered) {
                 observer.onAnswered(call.execution, result);
@@ -138,10 +182,9 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
         @Override
         public byte[] answer() {
             try {
-                State state = view.open();
-                position = state.position();
-                ContainedCall call = new ContainedCall(replica, control, AuthenticatedRequest.decode(query), null);
-                return runAndReport(call, state, null, request -> null).reply();
+                ContainedCall call = new ContainedCall(this, AuthenticatedRequest.decode(query), null);
+                return runAndReport(call, openState(), null, ContainedCall.Admission.ALL)
+                        .reply();
             } finally {
                 view.close();
             }

@@ -8,6 +8,7 @@ import dev.seaworthy.typed.codec.Schema;
 import dev.seaworthy.typed.store.Rows;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ final class TableFormat<K, V> {
     final Table<K, V> table;
     final byte[] prefix;
     final ValueFormat<V> values;
-    private final ValueFormat<K> keysAsValues;
+    final ValueFormat<K> keysAsValues;
     private final KeyCodec keys;
 
     TableFormat(Table<K, V> table) {
@@ -70,6 +71,11 @@ final class TableFormat<K, V> {
         return keys.write(keysAsValues.name(), new KeyBuffer(prefix), key).toBytes();
     }
 
+    /** Whether a key is that of one of its rows. */
+    boolean has(byte[] key) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+
     byte[] encodePrefix(Object... leading) {
         return keys.writePrefix(new KeyBuffer(prefix), leading).toBytes();
     }
@@ -81,11 +87,6 @@ final class TableFormat<K, V> {
 
     K parseKey(Json key, int version) {
         return keysAsValues.decode(key.bytes(), version);
-    }
-
-    /** Throws if the key has a constant of a later version. */
-    void requireStorable(K key, int version) {
-        keysAsValues.encode(key, version);
     }
 
     void describe(Schema schema) {

@@ -22,7 +22,11 @@ record ValueFormat<V>(String name, Codec codec) {
     }
 
     byte[] encode(V value, int version) {
-        return new Encoder(version).encode(out -> out.write(name, codec, value));
+        return encode(value, new Encoder(version));
+    }
+
+    byte[] encode(V value, Encoder encoder) {
+        return encoder.encode(out -> out.write(name, codec, value));
     }
 
     @SuppressWarnings("unchecked") // the codec is that of V

@@ -30,7 +30,9 @@ record WallClockTimers(OpenTransaction tx) {
 
     /** Adds a timer that has just been scheduled. */
     Void add(String timerId) {
-        tx.write(keyOf(timerId), WAITING.values.encode(timerId, 1));
+        byte[] key = keyOf(timerId);
+        tx.write(key, WAITING.values.encode(timerId, 1));
+        head().onAdded(key);
         if (!tx.isScheduled(ADJUST.name())) {
             adjustAfter(PERIOD);
         }
@@ -64,11 +66,13 @@ record WallClockTimers(OpenTransaction tx) {
     void adjust() {
         long nowMillis = tx.now().toEpochMilli();
         Iterator<Map.Entry<Due, String>> waiting =
-                new TableScan<>(tx.sourceOf(WAITING)).entries().iterator();
+                head().scan(tx.sourceOf(WAITING)).entries().iterator();
         for (int left = STEP_TIMERS_MAX; waiting.hasNext(); left--) {
             Map.Entry<Due, String> timer = waiting.next();
             Due due = timer.getKey();
             if (left == 0 || due.epochMillis() > nowMillis + PERIOD.toMillis()) {
+                // Cancelled timers are skipped, too. A later time would have to be lowered by most new timers.
+                head().advanceTo(WAITING.encodePrefix(Math.min(due.epochMillis(), nowMillis)));
                 adjustAfter(left == 0 ? Duration.ofNanos(STEP_TIMERS_MAX) : PERIOD);
                 return;
             }
@@ -80,6 +84,11 @@ record WallClockTimers(OpenTransaction tx) {
             }
             tx.write(WAITING.encodeKey(due), null);
         }
+        head().advanceTo(WAITING.encodePrefix(nowMillis));
+    }
+
+    private QueueHead head() {
+        return QueueHead.of(tx, WAITING, "");
     }
 
     private void adjustAfter(Duration delay) {

@@ -73,10 +73,13 @@ public record State(Rows rows, long position, int version, long epochMillis) {
     /** Reads and verifies such a state. */
     public static State read(InputStream in) throws IOException {
         StateVerifier verifier = new StateVerifier();
-        AtomicReference<SortedTree<byte[], byte[]>> pairs = new AtomicReference<>(Rows.EMPTY.changes());
+        AtomicReference<Rows> pairs = new AtomicReference<>(Rows.EMPTY);
         PairStream.read(
-                in, verifier.andThen((key, value) -> pairs.set(pairs.get().with(key, value))));
+                in, verifier.andThen((key, value) -> pairs.set(pairs.get().with(key, value, 0))));
         verifier.requireComplete();
-        return of(pairs.get().get(HEADER_KEY), pairs.get().without(HEADER_KEY), null);
+        byte[] header = pairs.get().get(HEADER_KEY);
+        State state = of(header, null, null);
+        Rows rows = pairs.get().with(HEADER_KEY, header, null);
+        return state.with(new Rows(rows.changes(), null, state.rows().digest(), rows.bytes()));
     }
 }

@@ -7,16 +7,18 @@ import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.JobRunner;
 import dev.seaworthy.engine.group.GroupMemory;
+import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.ServiceMeters;
+import dev.seaworthy.service.ops.SharedHeap;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import io.prometheus.metrics.core.metrics.Counter;
+import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,16 +29,17 @@ import org.slf4j.LoggerFactory;
 public final class EvaluationRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EvaluationRuntime.class);
 
-    /** The packages whose frames lie between the rules and an exception that they have caused. */
-    private static final Pattern LIBRARY = Pattern.compile("(java|jdk|com\\.fasterxml|dev\\.seaworthy\\.typed)\\.");
-
     private final long nodeId;
     private final ElasticPool pool;
     private final Counter failures;
     private final ServiceMeters calls;
+    private final LowDiskGauge disk;
+    private final EvaluationPorts.Shared process;
 
     /** Clients can make calls fail at any rate. */
     private final Complaints errors = new Complaints(System::nanoTime, LOG::error);
+
+    private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
 
     /** Its threads start on demand. */
     public EvaluationRuntime(long nodeId, Meters meters) {
@@ -44,6 +47,10 @@ public final class EvaluationRuntime implements AutoCloseable {
         pool = new ElasticPool(
                 "seaworthy-rules-" + nodeId, DurableGroups.THREADS, DurableGroups.THREADS_MAX, DurableGroups.BLOCKED);
         calls = new ServiceMeters(meters);
+        disk = new LowDiskGauge(pool::executeUnlessShutDown);
+        SecureRandom random = new SecureRandom();
+        process = new EvaluationPorts.Shared(
+                SharedHeap.STATE, disk::isLow, new StateDigest(random.nextLong(), random.nextLong()));
         failures = meters.counter(
                 "seaworthy_service_call_failures_total",
                 "Calls of a typed service that have failed, and timers that were rejected.",
@@ -52,9 +59,15 @@ public final class EvaluationRuntime implements AutoCloseable {
                 "cause");
     }
 
+    /** Lets the state of services grow only while the disk of the log has room. */
+    public void useBudget(SpaceBudget ofLog) {
+        disk.use(ofLog);
+    }
+
     /** @param replica runs a task on the replica's thread, and the replica after it */
     public EvaluationPorts ofMember(Executor replica) {
-        return EvaluationPorts.ofMember(workers(replica), listenerOf("node " + nodeId), EvaluationLimits.DEFAULT);
+        return EvaluationPorts.ofMember(
+                workers(replica), listenerOf("node " + nodeId), EvaluationLimits.DEFAULT, process);
     }
 
     /**
@@ -68,7 +81,8 @@ public final class EvaluationRuntime implements AutoCloseable {
                 listenerOf("group " + groupId + " on host " + nodeId),
                 memory,
                 groupId,
-                EvaluationLimits.DEFAULT);
+                EvaluationLimits.DEFAULT,
+                process);
     }
 
     private EvaluationListener listenerOf(String subject) {
@@ -76,6 +90,12 @@ public final class EvaluationRuntime implements AutoCloseable {
             @Override
             public void onFailure(CallFailure failure) {
                 report(subject, failure);
+            }
+
+            @Override
+            public void onPostponed(String method, String reason) {
+                warnings.say(
+                        method, subject + ": a call of " + method + " has to be repeated later: " + oneLine(reason));
             }
 
             @Override
@@ -102,23 +122,9 @@ public final class EvaluationRuntime implements AutoCloseable {
                 .inc();
         String line = subject + ": " + (isTimer ? "the timer \"" + oneLine(failure.timerId()) + "\", a" : "a")
                 + " call of " + failure.method() + (isTimer ? "," : "") + " had no effect: "
-                + oneLine(failure.description())
-                + (isTimer ? ". 'seaworthy service timers' lists it, and 'seaworthy service retry' runs it again" : "")
-                + (failure.cause() == CallFailure.Cause.REJECTED ? ", unless too many timers are parked" : "");
-        String kind = failure.thrown() == null ? cause : kindOf(failure.thrown());
-        errors.say(failure.method() + isTimer + kind, line, text -> log(text, failure.thrown()));
-    }
-
-    /** Its class and its place in the user's code, so that a frequent bug does not keep another out of the log. */
-    private static String kindOf(Throwable thrown) {
-        try {
-            return thrown.getClass().getName()
-                    + Stream.of(thrown.getStackTrace())
-                            .filter(it -> !LIBRARY.matcher(it.getClassName()).lookingAt())
-                            .findFirst();
-        } catch (Throwable inItsMethods) {
-            return thrown.getClass().getName();
-        }
+                + oneLine(failure.description()) + " (failure " + failure.id() + ")"
+                + (isTimer ? ". 'seaworthy service timers' lists it, and 'seaworthy service retry' runs it again" : "");
+        errors.say(failure.id() + isTimer, line, text -> log(text, failure.thrown()));
     }
 
     private static void log(String text, Throwable thrown) {

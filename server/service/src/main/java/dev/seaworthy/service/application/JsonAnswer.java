@@ -88,7 +88,11 @@ public record JsonAnswer(Kind kind, String error, String content) {
         if (status.equals("+ok")) {
             return Kind.OK;
         } else if (status.startsWith("-")) {
-            return status.equals("-key") ? Kind.KEY_IN_USE : Kind.FAILED;
+            return switch (status) {
+                case "-key" -> Kind.KEY_IN_USE;
+                case "-later" -> Kind.UNAVAILABLE;
+                default -> Kind.FAILED;
+            };
         }
         // The errors of built-in methods have the names of kinds.
         return !method.startsWith("$")

@@ -2,6 +2,7 @@ package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.StateBudget;
 import dev.seaworthy.engine.evaluation.StateStatistics;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -58,10 +59,22 @@ public final class ServiceMeters {
             state.outboxBytes().forEach((outbox, bytes) -> backlog.merge(outbox, bytes, Long::sum));
             parked += state.parkedTimers();
         }
+        StateBudget budget = SharedHeap.STATE;
+        long budgetBytes = replicas.stream().mapToLong(budget::bytesMax).min().orElse(0);
         long suspended = replicas.stream().filter(Evaluator::isSuspended).count();
         return replicas.isEmpty()
                 ? MetricSnapshots.of()
                 : MetricSnapshots.of(
+                        gauge(
+                                "state_bytes",
+                                "Heap that the state of all services in this JVM takes.",
+                                null,
+                                Map.of("", budget.usedBytes())),
+                        gauge(
+                                "state_budget_bytes",
+                                "Size of that state at which growth is refused.",
+                                null,
+                                Map.of("", budgetBytes)),
                         gauge("table_rows", "Rows of a table.", "table", rows),
                         gauge("outbox_bytes", "Size of the messages that wait in an outbox.", "outbox", backlog),
                         gauge(

@@ -94,12 +94,16 @@ final class CallChecker implements CallObserver {
     /**
      * The earlier code has done something else than the newest would have. That is a correction, after which the
      * specification no longer knows the state.
+     *
+     * @param isPostponed whether the newest code would have waited for the upgrade, which is always safe
      */
-    void onCorrected(Execution execution, State actual) {
+    void onCorrected(Execution execution, boolean isPostponed, State actual) {
         specification = null;
-        warnings.accept(execution.invocation().method().name() + " behaves differently in the earlier code, at the same"
-                + " version. That is safe only if the cluster has switched to outcomes; test one of release 0.5.0 with"
-                + " replicatingCommands(). The specification is not compared after such a call");
+        if (!isPostponed) {
+            warnings.accept(execution.invocation().method().name() + " behaves differently in the earlier code, at the"
+                    + " same version. That is safe only if the cluster has switched to outcomes; test one of release"
+                    + " 0.5.0 with replicatingCommands(). The specification is not compared after such a call");
+        }
         checks.invariants().forEach(it -> check(it, execution, actual));
     }
 
@@ -108,7 +112,7 @@ final class CallChecker implements CallObserver {
         ServiceMethod method = execution.invocation().method();
         Reply actual = Reply.decode(method, result.reply());
         if (actual.failure() instanceof CallFailedException refusal) {
-            if (method.kind() == ServiceMethod.Kind.TIMER) {
+            if (method.kind() == ServiceMethod.Kind.TIMER && !result.isPostponed()) {
                 throw new ViolationException(
                         MonitoredMachine.ANSWERS, "TIMER_REFUSED", "the timer " + refusal.getMessage(), null);
             }

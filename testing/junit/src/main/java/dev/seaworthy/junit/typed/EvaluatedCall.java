@@ -105,6 +105,7 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
         private final EvaluatedCall original;
         private final List<Consumer<CallChecker>> observed = new ArrayList<>();
         private CallOutcome outcome;
+        private boolean isPostponed;
 
         /** Null unless the rules have answered. */
         private Execution execution;
@@ -119,6 +120,7 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
         @Override
         public void onAnswered(Execution answered, Execution.Result result) {
             execution = answered;
+            isPostponed = result.isPostponed();
             observed.add(checker -> checker.onAnswered(answered, result));
         }
 
@@ -141,7 +143,7 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
             if (difference.isEmpty() || execution == null && !observed.isEmpty()) {
                 observed.forEach(it -> it.accept(checker));
             } else if (original.byPreviousCode() && execution != null) {
-                checker.onCorrected(execution, after);
+                checker.onCorrected(execution, isPostponed, after);
             } else if (!original.byPreviousCode()) {
                 throw Mistake.NONDETERMINISTIC.exception(
                         (execution == null ? logged.method() : CallFormatter.format(execution.invocation()))

@@ -77,7 +77,8 @@ final class LocalReplica implements CommandContext {
     }
 
     <T> T read(Function<Transaction, T> reader) {
-        return new Execution(machine.definition(), machine.state(), null, null, null).read(machine.state(), reader);
+        return new Execution(machine.definition(), machine.state(), null, null, null, false)
+                .read(machine.state(), reader);
     }
 
     Stream<Subscription.Event> eventsOf(String topic) {
