@@ -190,6 +190,11 @@ public final class ServiceProcesses implements AutoCloseable {
         awaitHealth();
     }
 
+    /** Kills a process as {@code kill -9} does. */
+    void kill(int id) {
+        processes.get(id).destroyForcibly().onExit().join();
+    }
+
     /** Kills all processes as {@code kill -9} does. */
     public void killAll() {
         processes.values().forEach(Process::destroyForcibly);
