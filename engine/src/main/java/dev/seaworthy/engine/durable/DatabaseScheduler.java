@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.evaluation.QueryQueue;
 import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -29,8 +30,8 @@ final class DatabaseScheduler {
     private final ArrayDeque<CheckpointListener> wantedForMembers = new ArrayDeque<>();
     private long lastCheckpointId;
 
-    /** Where the scrub continues. */
-    private byte[] scrubPosition = {};
+    /** Where the scrub continues; null until its first step, which continues where an earlier process has ended. */
+    private byte[] scrubPosition;
 
     /** The next backup begins only after this one, so that a batch waits for one beginning and not for a burst. */
     private boolean isBeginningBackup;
@@ -130,10 +131,8 @@ final class DatabaseScheduler {
         };
         checkpoints.call(
                 "scrubbing",
-                () -> isAbandoned()
-                        ? Optional.<byte[]>empty()
-                        : database.get().machine().scrub(position),
-                next -> advance.accept(Objects.requireNonNullElse(next, Optional.empty())),
+                () -> isAbandoned() ? Optional.<byte[]>empty() : scrubFrom(position),
+                advance,
                 (action, cause) -> {
                     if (!damage.onFailure(action, cause)) {
                         ports.observer().onFailure(action, cause, false);
@@ -141,6 +140,20 @@ final class DatabaseScheduler {
                     advance.accept(Optional.empty());
                     return true;
                 });
+    }
+
+    /** Runs on a worker. The next process meets damage again in its first step, but no other failure. */
+    private Optional<byte[]> scrubFrom(byte[] known) throws Exception {
+        byte[] position = known == null ? ports.files().scrubPosition() : known;
+        try {
+            Optional<byte[]> next =
+                    Objects.requireNonNullElse(database.get().machine().scrub(position), Optional.empty());
+            ports.files().saveScrubPosition(next.orElse(new byte[0]));
+            return next;
+        } catch (Exception e) {
+            ports.files().saveScrubPosition(DataCorruption.in(e).isPresent() ? position : new byte[0]);
+            throw e;
+        }
     }
 
     QueryQueue queries() {

@@ -53,6 +53,14 @@ public interface StateFiles {
      */
     Path installOverDamaged() throws IOException;
 
+    /**
+     * The last position that was {@linkplain #saveScrubPosition saved}; empty if there is none, or it is unreadable.
+     */
+    byte[] scrubPosition();
+
+    /** Keeps a position for the next process, if the disk allows it. Losing it only repeats a part of a scrub. */
+    void saveScrubPosition(byte[] position);
+
     /** Deletes a directory with everything in it, if it exists. */
     void delete(Path directory) throws IOException;
 }

@@ -116,7 +116,8 @@ public interface DurableStateMachine extends CommandHandler {
      * concurrently with batches and queries. An exception ends the pass, and should be a {@link DataCorruption} if it
      * proves damage.
      *
-     * @param position an empty array in the first call of a pass; afterwards, what the previous call has returned
+     * @param position an empty array in the first call of a pass; afterwards, what the previous call has returned, also
+     *     if that was made before a restart
      * @return where to continue; empty at the end of the database
      */
     default Optional<byte[]> scrub(byte[] position) throws Exception {

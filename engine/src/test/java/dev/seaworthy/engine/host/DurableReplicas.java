@@ -26,14 +26,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Three replicas of a durable state machine, of which node 1 is elected first. Each takes a snapshot every 10 entries.
  */
 final class DurableReplicas {
     static final int STALLED_TIMEOUTS = 20;
+
+    /** The steps in which a database is scrubbed. */
+    static final int PARTS = 20;
+
     static final List<Member> MEMBERS = ThreeReplicas.MEMBERS;
     private static final DurableLimits LIMITS = new DurableLimits(8, 1024, 100, 8, 2, 1, STALLED_TIMEOUTS);
 
@@ -41,6 +47,7 @@ final class DurableReplicas {
         private final Member member;
         private final MemoryDisk disk = new MemoryDisk();
         private final Map<Integer, byte[]> syncedRecords = new TreeMap<>();
+        private final EmptyFiles files = new EmptyFiles();
         private DurableApplication application;
         private Replica replica;
 
@@ -48,12 +55,9 @@ final class DurableReplicas {
             this.member = member;
         }
 
-        void start(int version) {
+        void start(int version, ReplicaExtension... more) {
             DurablePorts ports = new DurablePorts(
-                    directory -> new Records(syncedRecords, version),
-                    new EmptyFiles(),
-                    this::submit,
-                    new DurableObserver() {});
+                    directory -> new Records(syncedRecords, version), files, this::submit, new DurableObserver() {});
             application = DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
             CoreOptions core = new CoreOptions(
                     member,
@@ -66,11 +70,15 @@ final class DurableReplicas {
                     new ReplicaOptions(core, 10, 1 << 20, 0),
                     new Ports(disk, disk.snapshots, this::send, application, this),
                     disk.restored(configuration),
-                    ApplicationRuntime.extensions(
-                            application,
-                            CommandPrefix.NONE,
-                            () -> 0,
-                            EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT)));
+                    Stream.concat(
+                                    ApplicationRuntime.extensions(
+                                            application,
+                                            CommandPrefix.NONE,
+                                            () -> 0,
+                                            EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT))
+                                            .stream(),
+                                    Stream.of(more))
+                            .toList());
             replica.start(now);
         }
 
@@ -102,6 +110,7 @@ final class DurableReplicas {
 
     int hungJobs;
     boolean isThirdConnected = true;
+    final List<Integer> scrubbedParts = new ArrayList<>();
     final List<String> halts = new ArrayList<>();
 
     private final Configuration configuration;
@@ -134,8 +143,8 @@ final class DurableReplicas {
     }
 
     /** Restarts a node as after a power failure: its database loses the commits since its last sync. */
-    void restart(long id, int version) {
-        nodes.get(id).start(version);
+    void restart(long id, int version, ReplicaExtension... more) {
+        nodes.get(id).start(version, more);
     }
 
     /** Proposes a command on every node; only a leader accepts it. */
@@ -178,7 +187,7 @@ final class DurableReplicas {
     }
 
     /** A database with nothing but its records. */
-    private static final class Records implements DurableStateMachine {
+    private final class Records implements DurableStateMachine {
         private final Map<Integer, byte[]> synced;
         private final Map<Integer, byte[]> records;
         private final int version;
@@ -225,12 +234,21 @@ final class DurableReplicas {
         }
 
         @Override
+        public Optional<byte[]> scrub(byte[] position) {
+            int part = position.length == 0 ? 0 : position[0];
+            scrubbedParts.add(part);
+            return part + 1 == PARTS ? Optional.empty() : Optional.of(new byte[] {(byte) (part + 1)});
+        }
+
+        @Override
         public void close() {}
     }
 
     /** Every directory holds one empty file. A database may have records only if its directory is not empty. */
     private static final class EmptyFiles implements StateFiles {
         private static final Path NONE = Path.of("none");
+
+        private byte[] scrubPosition = {};
 
         @Override
         public void recover() {}
@@ -281,6 +299,16 @@ final class DurableReplicas {
         @Override
         public Path installOverDamaged() {
             return NONE;
+        }
+
+        @Override
+        public byte[] scrubPosition() {
+            return scrubPosition;
+        }
+
+        @Override
+        public void saveScrubPosition(byte[] position) {
+            scrubPosition = position;
         }
 
         @Override

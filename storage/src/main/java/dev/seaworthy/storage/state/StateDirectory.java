@@ -7,6 +7,7 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
+import dev.seaworthy.storage.records.RecordChecksum;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  *   installing/      a complete and durable checkpoint that is about to replace the database
  *   damaged/         the last database that was replaced because of damage; never read
  *   checkpoints/ID/  this member's own checkpoints; not synced, and deleted at the next start
+ *   scrub            where the scrub continues, and a CRC-32C; not synced, and missing between passes
  * </pre>
  *
  * <p>The rename of {@code incoming} to {@code installing} commits an installation. Thread-safe.
@@ -43,6 +45,9 @@ import java.util.stream.Stream;
 public final class StateDirectory implements StateFiles {
     /** The name of the folder in a data directory. */
     public static final String NAME = StateFolders.ROOT;
+
+    private static final String SCRUB = "scrub";
+    private static final byte[] NOTHING = {};
 
     /** Makes the content of a file, or the names in a directory, durable. */
     @FunctionalInterface
@@ -272,6 +277,33 @@ public final class StateDirectory implements StateFiles {
         syncer.sync(root);
         Files.move(installing(), current(), StandardCopyOption.ATOMIC_MOVE);
         syncer.sync(root);
+    }
+
+    @Override
+    public byte[] scrubPosition() {
+        try {
+            byte[] stored = Files.readAllBytes(root.resolve(SCRUB));
+            int length = stored.length - RecordChecksum.BYTES;
+            return length > 0 && RecordChecksum.matches(NOTHING, stored) ? Arrays.copyOf(stored, length) : NOTHING;
+        } catch (IOException missingOrUnreadable) {
+            return NOTHING;
+        }
+    }
+
+    @Override
+    public void saveScrubPosition(byte[] position) {
+        try {
+            if (position.length == 0) {
+                Files.deleteIfExists(root.resolve(SCRUB));
+                return;
+            }
+            byte[] stored = Arrays.copyOf(position, position.length + RecordChecksum.BYTES);
+            RecordChecksum.close(NOTHING, stored);
+            Path next = Files.write(root.resolve(SCRUB + ".new"), stored);
+            Files.move(next, root.resolve(SCRUB), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            // This process goes on from the position in its memory, and the next one from an earlier one.
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,24 @@ class StateDirectoryTest {
         files.allocate(files.incoming(), NEW);
         files.write(files.incoming().resolve("d/new"), 1, new byte[] {7});
         return files;
+    }
+
+    @Test
+    void nextProcessGetsTheScrubPositionUnlessItsFileIsDamaged() throws IOException {
+        new StateDirectory(home).saveScrubPosition(new byte[] {1});
+        new StateDirectory(home).saveScrubPosition(new byte[] {2, 3});
+        StateDirectory next = new StateDirectory(home);
+        next.recover();
+        assertArrayEquals(new byte[] {2, 3}, next.scrubPosition());
+
+        byte[] stored = Files.readAllBytes(home.resolve("scrub"));
+        for (int length = 0; length < stored.length; length++) {
+            Files.write(home.resolve("scrub"), Arrays.copyOf(stored, length));
+            assertArrayEquals(new byte[0], next.scrubPosition());
+        }
+        next.saveScrubPosition(new byte[] {4});
+        next.saveScrubPosition(new byte[0]);
+        assertArrayEquals(new byte[0], next.scrubPosition());
     }
 
     @Test
