@@ -180,6 +180,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="SeaworthyDatabaseDamaged",instance="b"}', value: 1}
 
+  - name: damage that lasts, and a damaged snapshot
+    interval: 10m
+    input_series:
+      - {series: 'seaworthy_durable_damaged_total{job="seaworthy",instance="a"}', values: 1x12}
+      - {series: 'seaworthy_raft_damaged{job="seaworthy",instance="a"}', values: 1x12}
+      - {series: 'seaworthy_raft_damaged{job="seaworthy",instance="b"}', values: 0x9 1x3}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 110m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyDatabaseDamaged",instance="a"}', value: 1}
+          - {labels: '{alertname="SeaworthyDatabaseDamaged",instance="b"}', value: 1}
+
   - name: the first failure of a timer and a later one
     interval: 1m
     input_series:

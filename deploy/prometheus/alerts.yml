@@ -184,17 +184,18 @@ groups:
           summary: "{{ $labels.instance }} refuses connections, or refuses or resets watch streams"
           description: Its log names the limit. Raise that or the heap, or find the client that leaks them or does not read.
 
-      # A process can find the damage before its first scrape, which increase() does not see.
+      # A process can find and repair the damage before its first scrape, which increase() does not see.
       - alert: SeaworthyDatabaseDamaged
         expr: >-
-          increase(seaworthy_durable_damaged_total{job="seaworthy"}[1h]) > 0
+          seaworthy_raft_damaged{job="seaworthy"} > 0
+          or increase(seaworthy_durable_damaged_total{job="seaworthy"}[1h]) > 0
           or (seaworthy_durable_damaged_total{job="seaworthy"} > 0
           unless seaworthy_durable_damaged_total{job="seaworthy"} offset 1h)
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }}: a database has a damaged block"
-          description: The replica replaces it from its leader. Check the disk. If all replicas are damaged, run `seaworthy recover`.
+          summary: "{{ $labels.instance }}: a database or snapshot is damaged"
+          description: Check the disk. If `seaworthy status` keeps naming the replica, it has no intact copy to fetch, so run `seaworthy recover`.
 
       # A series begins at 1, with its first failure, which increase() does not see.
       - alert: SeaworthyTimerFailed

@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.condition.DivergencePolicy;
 import dev.seaworthy.engine.digest.DigestOptions;
@@ -44,6 +45,8 @@ class ScrubTest {
             }
 
             Await.until(() -> Arrays.equals(intact, Files.readAllBytes(file)));
+            Await.until(() -> !cluster.node(1).status().join().condition().damaged());
+            assertTrue(cluster.node(1).status().join().condition().snapshotWasDamaged());
 
             cluster.kill(1);
             cluster.start(1);

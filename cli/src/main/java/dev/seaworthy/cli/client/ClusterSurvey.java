@@ -157,7 +157,7 @@ final class ClusterSurvey {
     /**
      * Adds the assessment to the command's JSON, and prints the same as text.
      *
-     * @return false if a replica is stalled or has another state
+     * @return false if a replica is stalled, is damaged or has another state
      */
     boolean report(ObjectNode json, PrintWriter text) {
         QuorumAssessment quorum = hasHosts || selected.isPresent()
@@ -178,7 +178,7 @@ final class ClusterSurvey {
         } else if (clusterIds.size() == 1) {
             ServiceLogSummary.reportOne(processes, false, json, text);
         }
-        return Stream.concat(Stream.of(quorum), all.stream()).noneMatch(QuorumAssessment::isStalledOrDiverged);
+        return Stream.concat(Stream.of(quorum), all.stream()).noneMatch(QuorumAssessment::hasUnsoundReplica);
     }
 
     private void reportGroups(List<QuorumAssessment> all, ObjectNode json, PrintWriter text) {

@@ -47,7 +47,10 @@ record GroupAssessment(State state, Map<Long, ReplicaFault> faults, boolean diff
         } else if (group.getMoving()) {
             state = isBlocked ? State.STUCK : State.MOVING;
         } else {
-            state = faults.isEmpty() && !quorum.hasDifferingStates() ? State.PLACED : State.IMPAIRED;
+            boolean isSound = faults.isEmpty()
+                    && !quorum.hasDifferingStates()
+                    && quorum.damaged().isEmpty();
+            state = isSound ? State.PLACED : State.IMPAIRED;
         }
         return new GroupAssessment(state, faults, quorum.hasDifferingStates());
     }

@@ -152,19 +152,28 @@ final class QuorumAssessment {
         if (!hasLeader && isComplete()) {
             return State.NO_LEADER;
         }
-        if (isStalledOrDiverged() || faults.values().stream().anyMatch(it -> it != ReplicaFault.UNKNOWN)) {
+        if (hasUnsoundReplica() || faults.values().stream().anyMatch(it -> it != ReplicaFault.UNKNOWN)) {
             return State.DEGRADED;
         }
         return isComplete() ? State.HEALTHY : State.UNKNOWN;
     }
 
-    /** Whether a replica that knows its leader makes no progress, or one has or may get another state. */
-    boolean isStalledOrDiverged() {
-        return faults.containsValue(ReplicaFault.STALLED)
+    /** Whether a replica that knows its leader makes no progress, or one is damaged or has or may get another state. */
+    boolean hasUnsoundReplica() {
+        return !damaged().isEmpty()
+                || faults.containsValue(ReplicaFault.STALLED)
                 || faults.containsValue(ReplicaFault.SPLIT_BRAIN)
                 || faults.containsValue(ReplicaFault.CLONED)
                 || faults.containsValue(ReplicaFault.UNRESPONSIVE)
                 || divergences.stream().anyMatch(Divergence::isOfState);
+    }
+
+    /** The nodes with a damaged database or snapshot. They still vote, and an only copy still serves. */
+    List<Long> damaged() {
+        return reports.stream()
+                .filter(it -> it.details().getDamaged())
+                .map(ReplicaReport::node)
+                .toList();
     }
 
     /** Whether there is anything to report. Results that differ leave the quorum healthy. */
@@ -265,6 +274,13 @@ final class QuorumAssessment {
         faults.forEach((node, fault) -> problems.add(
                 new Problem(node, nodeName(node) + " " + fault.description(), fault.remedy(group, node, hasQuorum))));
         divergences.forEach(it -> problems.add(new Problem(it.member().nodeId(), it.describe(), it.remedy())));
+        damaged()
+                .forEach(node -> problems.add(new Problem(
+                        node,
+                        nodeName(node) + " has a damaged database or snapshot",
+                        "check the disk; "
+                                + (voters() == 1 ? "since no other voter has a copy" : "if it does not repair itself")
+                                + ", see docs/operators/damage.md")));
         if (state() == State.NO_LEADER) {
             problems.add(
                     new Problem(0, "no leader is elected", "if that lasts, check the network between the peer ports"));

@@ -114,7 +114,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         String trouble = table.problemSummary();
         if (trouble.isEmpty() && !isSound) {
-            trouble = "a replica makes no progress, runs twice, or has another state than others";
+            trouble = "a replica makes no progress, is damaged, runs twice, or has another state than others";
         }
         if (!trouble.isEmpty()) {
             err.println("seaworthy status: " + trouble + " (exit code " + ExitCode.FOUND + ")");

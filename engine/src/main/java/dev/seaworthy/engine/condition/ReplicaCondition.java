@@ -13,13 +13,19 @@ import java.util.List;
  * @param divergences the members that differ from others, as far as a leader has reported them; may include this one
  * @param splitBrain the members that have notified it that they halt with a split brain, and have been silent since
  * @param cloned the members of which two processes have competed for a connection to it within the last minute
+ * @param damaged whether its database, the last checkpoint of that, or its snapshot has proved damaged, and has not
+ *     been replaced yet
+ * @param snapshotWasDamaged whether its snapshot has proved damaged within the last hour. It is usually replaced at
+ *     once
  */
 public record ReplicaCondition(
         boolean stalled,
         List<Member> unresponsive,
         List<Divergence> divergences,
         List<Member> splitBrain,
-        List<Member> cloned) {
+        List<Member> cloned,
+        boolean damaged,
+        boolean snapshotWasDamaged) {
     /** No fault is known. */
     public static final ReplicaCondition NORMAL = new ReplicaCondition(false, List.of(), List.of());
 
@@ -28,6 +34,16 @@ public record ReplicaCondition(
         divergences = List.copyOf(divergences);
         splitBrain = List.copyOf(splitBrain);
         cloned = List.copyOf(cloned);
+    }
+
+    /** Creates a condition without damage. */
+    public ReplicaCondition(
+            boolean stalled,
+            List<Member> unresponsive,
+            List<Divergence> divergences,
+            List<Member> splitBrain,
+            List<Member> cloned) {
+        this(stalled, unresponsive, divergences, splitBrain, cloned, false, false);
     }
 
     /** Creates a condition without a split brain or a clone. */

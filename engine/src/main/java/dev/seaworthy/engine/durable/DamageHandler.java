@@ -26,8 +26,10 @@ final class DamageHandler {
         this.host = host;
         this.database = database;
         this.observer = observer;
-        if (database.isAbandoned() && !isSoleVoter()) {
-            abandon("opening it", database.damage());
+        if (database.isAbandoned()) {
+            onDamage("opening it", database.damage());
+        } else if (database.get().machine() instanceof Audited audited) {
+            audited.damageAtOpening().ifPresent(cause -> onDamage("opening it", cause));
         }
         sinceNanos = database.isAbandoned() ? host.now() : Long.MAX_VALUE;
     }
@@ -35,21 +37,22 @@ final class DamageHandler {
     /** Returns whether a replacement will remedy this failure of the database, so that it needs no other handling. */
     boolean onFailure(String action, Throwable cause) {
         if (!database.isAbandoned() && DataCorruption.in(cause).isPresent()) {
-            if (isSoleVoter()) {
-                // What is readable is worth more than nothing.
-                database.onVerificationFailed();
-            } else {
-                abandon(action, cause);
-            }
+            onDamage(action, cause);
         }
         return database.isAbandoned();
     }
 
-    private void abandon(String action, Throwable cause) {
-        database.abandon(cause);
-        sinceNanos = host.now();
-        host.probe(DurableProbe.DATABASE_ABANDONED);
-        observer.onDamaged(action, DataCorruption.in(cause).orElseThrow());
+    private void onDamage(String action, Throwable cause) {
+        DataCorruption found = DataCorruption.in(cause).orElseThrow();
+        if (!isSoleVoter()) {
+            database.abandon(cause);
+            sinceNanos = host.now();
+            host.probe(DurableProbe.DATABASE_ABANDONED);
+            observer.onDamaged(action, found);
+        } else if (database.keepDamaged()) {
+            // What is readable is worth more than nothing.
+            observer.onOnlyCopyDamaged(action, found);
+        }
     }
 
     /** Only a leader sends checkpoints, so learners cannot help. */

@@ -20,6 +20,9 @@ final class DatabaseHandle {
 
     private volatile boolean failedVerification;
 
+    /** Only an installation ends this: a checkpoint can pass a verification that reads little or nothing. */
+    private volatile boolean keepsDamage;
+
     /** Why the database must be replaced; null if it is in use. */
     private volatile Throwable damage;
 
@@ -155,6 +158,7 @@ final class DatabaseHandle {
         open(ports.files().current());
         requireStateOf(manifest);
         failedVerification = false;
+        keepsDamage = false;
         return Optional.empty();
     }
 
@@ -217,13 +221,15 @@ final class DatabaseHandle {
         }
     }
 
-    /** Records damage of a database that stays in use. Does not block. */
-    void onVerificationFailed() {
-        failedVerification = true;
+    /** Records damage of a database that stays in use. Returns false if that was known. Does not block. */
+    boolean keepDamaged() {
+        boolean isNews = !keepsDamage;
+        keepsDamage = true;
+        return isNews;
     }
 
     boolean hasFailedVerification() {
-        return failedVerification || isAbandoned();
+        return failedVerification || keepsDamage || isAbandoned();
     }
 
     /** The replica can stop before it calls a writer, and only that call releases what the checkpoint has pinned. */

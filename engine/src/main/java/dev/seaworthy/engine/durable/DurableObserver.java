@@ -30,6 +30,9 @@ public interface DurableObserver {
      */
     default void onDamaged(String action, DataCorruption damage) {}
 
+    /** The same if no other voter has a copy. The replica uses what is readable, or halts. Called once. */
+    default void onOnlyCopyDamaged(String action, DataCorruption damage) {}
+
     /** A checkpoint has replaced the damaged database, whose files are now in this directory. */
     default void onRepaired(Path setAside) {}
 

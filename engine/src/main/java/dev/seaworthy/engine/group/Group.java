@@ -144,18 +144,20 @@ final class Group implements Transport {
 
     /** The condition of a running replica. A quiet leader hears only from the hosts of its members. */
     ReplicaCondition condition() {
-        ReplicaCondition own = replica.condition();
         if (!leads() || !isQuiet()) {
-            return own;
+            return replica.condition();
         }
-        List<Member> unresponsive = core().configuration().members().stream()
+        return control.conditionWith(core().configuration().members().stream()
                 .filter(it -> !it.equals(id.member()) && !host.peers.isUp(it))
-                .toList();
-        return new ReplicaCondition(own.stalled(), unresponsive, own.divergences(), own.splitBrain(), own.cloned());
+                .toList());
     }
 
     boolean hasDamagedDatabase() {
         return replica != null && control.hasDamagedDatabase();
+    }
+
+    boolean hasRecentDamage() {
+        return hasDamagedDatabase() || replica != null && control.hasDamagedSnapshot();
     }
 
     /** See {@link GroupLiveness#isFollowedBy}. */

@@ -369,6 +369,7 @@ public final class GroupHost {
                         .filter(Group::hasDamagedDatabase)
                         .map(Group::groupId)
                         .toList(),
+                (int) host.groups.all().stream().filter(Group::hasRecentDamage).count(),
                 host.disk(),
                 host.ports.storage().usableBytes(),
                 catalogGroup.isRunning() ? catalogGroup.core().hardState().incarnation() : 0);

@@ -15,6 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param stalled how many other replicas apply none of the entries that their groups have committed
  * @param divergences by group, what the replicas of this host know about any host; only groups that have some
  * @param damaged the groups whose database on this host is damaged
+ * @param recentlyDamaged how many replicas have a damaged database or snapshot, or have lately replaced such a snapshot
  * @param disk {@code OK}, {@code STALLED} or {@code FULL}
  * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
  * @param incarnation that of the catalog's replica, which grows whenever the whole disk has lost acknowledged data
@@ -27,6 +28,7 @@ public record HostHealth(
         int stalled,
         SortedMap<Long, List<Divergence>> divergences,
         List<Long> damaged,
+        int recentlyDamaged,
         DiskCondition disk,
         long usableBytes,
         long incarnation) {}

@@ -302,9 +302,7 @@ final class Applier {
     private boolean isSnapshotDue() {
         return schedule.isDue(appliedIndex - snapshotIndex)
                 || wantedIndex > snapshotIndex
-                || damaged != null
-                        && damaged.last().index() == snapshotIndex
-                        && (rewrites || appliedIndex > snapshotIndex);
+                || isSnapshotDamaged() && (rewrites || appliedIndex > snapshotIndex);
     }
 
     /**
@@ -314,6 +312,10 @@ final class Applier {
     void replaceDamaged(SnapshotMeta snapshot) {
         damaged = snapshot;
         rewrites = true;
+    }
+
+    boolean isSnapshotDamaged() {
+        return damaged != null && damaged.last().index() == snapshotIndex;
     }
 
     /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.PeerStatus;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import java.io.DataInputStream;
@@ -20,6 +21,9 @@ final class ConditionTracker implements ReplicaExtension {
     /** For how long a clone is reported after it was last seen. */
     private static final long CLONE_NANOS = 60_000_000_000L;
 
+    /** For how long a damaged snapshot is reported after it was found, so that monitoring sees it. */
+    private static final long DAMAGE_NANOS = 3_600_000_000_000L;
+
     private final ReplicaObserver observer;
     private final StallTimeout timeout;
     private final TreeSet<Member> splitBrain = new TreeSet<>();
@@ -32,6 +36,7 @@ final class ConditionTracker implements ReplicaExtension {
     /** Since when the replica has applied nothing of what it lacks; {@link Long#MAX_VALUE} if it lacks nothing. */
     private long waitingSinceNanos = Long.MAX_VALUE;
 
+    private long damageReportedUntilNanos = Long.MIN_VALUE;
     private boolean stalled;
     private List<Divergence> divergences = List.of();
 
@@ -67,6 +72,15 @@ final class ConditionTracker implements ReplicaExtension {
     void onClone(Member member) {
         cloneSeenNanos.put(member, host.now());
         cloneSeenNanos.keySet().retainAll(host.core().configuration().members());
+    }
+
+    void onSnapshotDamaged(SnapshotMeta snapshot) {
+        damageReportedUntilNanos = host.now() + DAMAGE_NANOS;
+        observer.onSnapshotDamaged(snapshot);
+    }
+
+    boolean wasSnapshotDamaged() {
+        return host != null && host.now() < damageReportedUntilNanos;
     }
 
     @Override
@@ -122,7 +136,7 @@ final class ConditionTracker implements ReplicaExtension {
         current.stream().filter(it -> !before.contains(it)).forEach(observer::onDivergence);
     }
 
-    ReplicaCondition condition(Status status) {
+    ReplicaCondition condition(Status status, Applier applier) {
         List<Member> unresponsive = status.peers().stream()
                 .filter(peer -> peer.contactNanos() < host.now() - timeout.usualNanos())
                 .map(PeerStatus::member)
@@ -132,6 +146,7 @@ final class ConditionTracker implements ReplicaExtension {
                 .toList();
         List<Member> halted =
                 splitBrain.stream().filter(status.configuration()::contains).toList();
-        return new ReplicaCondition(stalled, unresponsive, divergences, halted, cloned);
+        boolean damaged = applier.isSnapshotDamaged() || applier.external().hasFailedVerification();
+        return new ReplicaCondition(stalled, unresponsive, divergences, halted, cloned, damaged, wasSnapshotDamaged());
     }
 }

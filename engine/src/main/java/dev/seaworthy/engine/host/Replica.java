@@ -337,7 +337,7 @@ public final class Replica {
 
     /** The faults that the replica knows of, as of its last run. */
     public ReplicaCondition condition() {
-        return conditions.condition(core.status());
+        return conditions.condition(core.status(), applier);
     }
 
     /** The same as {@link ReplicaCondition#stalled}, in constant time. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.condition.Divergence;
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Fitness;
 import dev.seaworthy.engine.core.HaltCode;
@@ -55,9 +56,28 @@ public final class ReplicaControl {
         return replica.conditions().divergences();
     }
 
+    /** The replica's condition with other {@linkplain ReplicaCondition#unresponsive unresponsive} members. */
+    public ReplicaCondition conditionWith(List<Member> unresponsive) {
+        ReplicaCondition own = replica.condition();
+        return new ReplicaCondition(
+                own.stalled(),
+                unresponsive,
+                own.divergences(),
+                own.splitBrain(),
+                own.cloned(),
+                own.damaged(),
+                own.snapshotWasDamaged());
+    }
+
     /** See {@link ExternalState#hasFailedVerification}. */
     public boolean hasDamagedDatabase() {
         return replica.parts().applier().external().hasFailedVerification();
+    }
+
+    /** Whether the snapshot is damaged, or {@linkplain ReplicaCondition#snapshotWasDamaged has lately been}. */
+    public boolean hasDamagedSnapshot() {
+        return replica.parts().applier().isSnapshotDamaged()
+                || replica.conditions().wasSnapshotDamaged();
     }
 
     /** The size of the newest snapshot and of the entries that were applied after it. */

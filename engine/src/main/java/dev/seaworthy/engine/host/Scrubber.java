@@ -76,7 +76,7 @@ public final class Scrubber implements ReplicaExtension {
         offset += bytes;
         isSnapshotDone = !sound || offset == snapshot.bytes();
         if (!sound && snapshot.equals(host.core().snapshot())) {
-            host.ports().observer().onSnapshotDamaged(snapshot);
+            host.replica().conditions().onSnapshotDamaged(snapshot);
             host.replica().parts().applier().replaceDamaged(snapshot);
         }
         onStepDone(true);

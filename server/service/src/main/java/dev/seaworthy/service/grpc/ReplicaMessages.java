@@ -23,6 +23,7 @@ public final class ReplicaMessages {
                 .setLastTerm(replica.lastTerm())
                 .setLastIndex(replica.lastIndex())
                 .setRecovering(replica.recovering())
+                .setDamaged(condition.damaged())
                 .setStalled(condition.stalled());
         if (log == ServiceLog.OUTCOMES || (log != ServiceLog.NONE && !provisional)) {
             details.setServiceLog(ReplicaDetails.ServiceLog.valueOf(log.name()));

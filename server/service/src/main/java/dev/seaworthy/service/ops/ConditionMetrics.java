@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The metrics of stalls and divergences, which members and hosts have in common. Pure functions. */
+/** The metrics of stalls, damage and divergences, which members and hosts have in common. Pure functions. */
 final class ConditionMetrics {
     /** A mistake in a state machine can affect thousands of groups. */
     private static final int SERIES_MAX = 32;
@@ -17,7 +17,7 @@ final class ConditionMetrics {
     private ConditionMetrics() {}
 
     /** @param divergences by group; a member has only group 0 */
-    static void add(MetricBuilder to, int stalled, Map<Long, List<Divergence>> divergences) {
+    static void add(MetricBuilder to, int stalled, int damaged, Map<Long, List<Divergence>> divergences) {
         List<Labels> series = new ArrayList<>();
         divergences.forEach((group, found) -> found.forEach(it -> series.add(labels(group, it))));
         series.sort(Comparator.comparing(it -> !it.get("kind").equals("state")));
@@ -25,6 +25,11 @@ final class ConditionMetrics {
                         "seaworthy_raft_stalled",
                         "Replicas of this process that do not apply the entries that are committed.",
                         stalled)
+                .gauge(
+                        "seaworthy_raft_damaged",
+                        "Replicas of this process whose database or snapshot is damaged,"
+                                + " or whose snapshot was in the last hour.",
+                        damaged)
                 .gauge(
                         "seaworthy_raft_divergences",
                         "Replicas of any node that are known here to differ from others.",

@@ -42,8 +42,7 @@ public final class DurableMeters {
                 "seaworthy_durable_reused_bytes_total", "Bytes of checkpoints that this member already had.");
         failures = member.counter(
                 "seaworthy_durable_failures_total", "Failed calls of the database or its files, including queries.");
-        damaged = member.counter(
-                "seaworthy_durable_damaged_total", "Databases that were found damaged, and given up for a checkpoint.");
+        damaged = member.counter("seaworthy_durable_damaged_total", "Databases that were found damaged.");
         member.gauge(
                 "seaworthy_durable_synced_index",
                 "Last command that this process has made durable in the database.",
@@ -98,7 +97,18 @@ public final class DurableMeters {
                 damaged.inc();
                 LOG.error(
                         "{}: its database is damaged, as found while {}: {}. It stops serving until it has fetched a"
-                                + " checkpoint from another replica; see docs/operators/divergence.md",
+                                + " checkpoint from another replica; see docs/operators/damage.md",
+                        subject,
+                        action,
+                        damage.evidence());
+            }
+
+            @Override
+            public void onOnlyCopyDamaged(String action, DataCorruption damage) {
+                damaged.inc();
+                LOG.error(
+                        "{}: its database is damaged, as found while {}: {}. No other voter has a copy, so it needs a"
+                                + " recovery; see docs/operators/damage.md",
                         subject,
                         action,
                         damage.evidence());

@@ -81,7 +81,7 @@ public final class HostMetrics {
                         now != null);
         metrics.gauge("seaworthy_node_answers", "The same as seaworthy_host_answers.", now != null);
         if (now != null) {
-            ConditionMetrics.add(metrics, health.stalled(), health.divergences());
+            ConditionMetrics.add(metrics, health.stalled(), health.recentlyDamaged(), health.divergences());
             NodeMetrics.disk(metrics, health.disk(), health.usableBytes());
             metrics.gauge(
                     "seaworthy_raft_recovering",

@@ -25,6 +25,7 @@ final class NodeMetrics {
         ConditionMetrics.add(
                 families,
                 now.condition().stalled() ? 1 : 0,
+                now.condition().damaged() || now.condition().snapshotWasDamaged() ? 1 : 0,
                 Map.of(0L, now.condition().divergences()));
         addCounters(families, now.counters());
         peers(families, now.replica().peers());

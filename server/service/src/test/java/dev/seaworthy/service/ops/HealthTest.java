@@ -106,7 +106,7 @@ class HealthTest {
     void hostNamesTheGroupsWithDamagedDatabasesAndStaysInService() {
         HostStatus status = new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, 0, 0, 0, 0, 0);
         HealthReport report =
-                Health.ofHost(new HostHealth(status, 0, 0, 0, new TreeMap<>(), List.of(7L), DiskCondition.OK, 0, 0));
+                Health.ofHost(new HostHealth(status, 0, 0, 0, new TreeMap<>(), List.of(7L), 1, DiskCondition.OK, 0, 0));
 
         assertEquals(
                 "the databases of groups [7] are damaged",
@@ -131,6 +131,7 @@ class HealthTest {
                 0,
                 new TreeMap<>(),
                 List.of(),
+                0,
                 disk,
                 0,
                 0)));
