@@ -2,6 +2,7 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
+import dev.seaworthy.storage.leveldb.LevelDbAudit;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.leveldb.LevelDbFirstUse;
 import dev.seaworthy.storage.leveldb.LevelDbGuard;
@@ -147,7 +148,7 @@ public final class LevelDbStore implements OrderedStore {
 
     /** The same, with the given options. */
     public static LevelDbStore open(Path directory, LevelDbOptions options) {
-        return open(directory, options, false);
+        return open(directory, options, false, () -> {});
     }
 
     /**
@@ -160,7 +161,12 @@ public final class LevelDbStore implements OrderedStore {
      * @throws StoreException if there is no store, or it is already in use
      */
     public static LevelDbStore openCutting(Path directory, LevelDbOptions options) {
-        return open(directory, options, true);
+        return openCutting(directory, options, () -> {});
+    }
+
+    /** The same with a task that reads the files as LevelDB will find them, before that can compact them. */
+    public static LevelDbStore openCutting(Path directory, LevelDbOptions options, Runnable beforeOpening) {
+        return open(directory, options, true, beforeOpening);
     }
 
     /**
@@ -173,20 +179,20 @@ public final class LevelDbStore implements OrderedStore {
         return LevelDbFiles.examine(directory).condition();
     }
 
-    private static LevelDbStore open(Path directory, LevelDbOptions options, boolean cutting) {
+    private static LevelDbStore open(Path directory, LevelDbOptions options, boolean cutting, Runnable beforeOpening) {
         if (!Files.isDirectory(directory)) {
             throw new StoreException("no store in " + directory + ": there is no such directory");
         }
         return openExclusively(directory, held -> {
             FreeSpaceGuard space = new FreeSpaceGuard(directory, options);
-            Prepared files = prepare(directory, space, cutting);
+            Prepared files = prepare(directory, space, cutting, beforeOpening);
             return new LevelDbStore(
                     held, openGuarded(directory, options, files.logs(), false), space, files.tornTail());
         });
     }
 
     /** Examines the files and cuts them where necessary. */
-    private static Prepared prepare(Path directory, FreeSpaceGuard space, boolean cutting) {
+    private static Prepared prepare(Path directory, FreeSpaceGuard space, boolean cutting, Runnable beforeOpening) {
         try {
             LevelDbLock lock = LevelDbLock.acquire(directory);
             try {
@@ -202,6 +208,7 @@ public final class LevelDbStore implements OrderedStore {
                 }
                 space.require(condition.logBytes() + condition.manifest().bytes());
                 TornTail tornTail = LevelDbTruncator.cutTorn(condition);
+                beforeOpening.run();
                 LevelDbHardLinks.beginOpening(directory);
                 return new Prepared(tornTail, condition.logs().size());
             } finally {
@@ -430,7 +437,13 @@ public final class LevelDbStore implements OrderedStore {
     /** Pins the present contents. May be called by any thread while the store is open. */
     public LevelDbSnapshot snapshot() {
         requireUsable();
-        return new LevelDbSnapshot(db, views, indexes, this::readFailure);
+        return new LevelDbSnapshot(db, views, indexes, e -> {
+            StoreException failure = readFailure(e);
+            if (failure instanceof DamagedStoreException) {
+                LevelDbAudit.request(directory);
+            }
+            return failure;
+        });
     }
 
     @Override

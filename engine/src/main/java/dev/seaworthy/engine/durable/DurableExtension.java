@@ -15,6 +15,7 @@ import dev.seaworthy.engine.host.ExternalState;
 import dev.seaworthy.engine.host.ReadOutcome;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** Connects a database to the loop of its replica. */
@@ -43,6 +44,8 @@ final class DurableExtension implements ExternalState {
 
     /** The index that a requested snapshot must cover. */
     private long requestedIndex;
+
+    private boolean isDisputed;
 
     DurableExtension(
             DurablePorts ports,
@@ -203,6 +206,7 @@ final class DurableExtension implements ExternalState {
     @Override
     public void afterRun() {
         damage.afterRun();
+        verifyIfDisputed();
         sender.afterRun();
         receiver.afterRun();
         scheduler.startWaiting();
@@ -219,6 +223,28 @@ final class DurableExtension implements ExternalState {
                     .stateMachineFailed("the durable state machine has applied entry " + batches.lastCommand()
                             + ", but the cluster's log ends at " + lastIndex
                             + ": its files belong to another cluster, so replace this member");
+        }
+    }
+
+    /**
+     * Without a majority, digests do not say which replica is wrong. But the checkpoint of a service fails as damage if
+     * its rows do not match their own digest, and the database is then replaced.
+     */
+    private void verifyIfDisputed() {
+        boolean wasDisputed = isDisputed;
+        isDisputed = host.isStateDisputed();
+        if (isDisputed && !wasDisputed && batches.evaluator() != null && !database.isAbandoned()) {
+            scheduler.checkpointForMembers(new CheckpointListener() {
+                @Override
+                public void onComplete(Manifest manifest, Path directory) {
+                    scheduler.deleteCheckpoint(manifest.id());
+                }
+
+                @Override
+                public void onFailure(Throwable cause) {
+                    // The scheduler has handled any damage.
+                }
+            });
         }
     }
 

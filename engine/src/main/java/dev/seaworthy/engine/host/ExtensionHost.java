@@ -165,6 +165,16 @@ public final class ExtensionHost {
         return replica.seed();
     }
 
+    /** Whether the state of this replica is known to differ from that of another, and it does not halt for that. */
+    public boolean isStateDisputed() {
+        for (Divergence it : replica.conditions().divergences()) {
+            if (it.isOfState() && it.member().equals(core().self())) {
+                return it.verdict() != Divergence.Verdict.HALTED;
+            }
+        }
+        return false;
+    }
+
     /** Sets the divergences in the replica's {@linkplain Replica#condition condition}. */
     public void reportDivergences(List<Divergence> divergences) {
         replica.conditions().setDivergences(divergences);

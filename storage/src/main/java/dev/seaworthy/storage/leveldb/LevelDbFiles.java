@@ -90,6 +90,10 @@ public final class LevelDbFiles {
         }
     }
 
+    LevelDbManifest manifest() {
+        return manifest;
+    }
+
     /** What was found. */
     public LevelDbCondition condition() {
         return new LevelDbCondition(
@@ -221,7 +225,7 @@ public final class LevelDbFiles {
         return byNumber;
     }
 
-    private Path numbered(long number, String suffix) {
+    Path numbered(long number, String suffix) {
         return directory.resolve(String.format(Locale.ROOT, "%06d.%s", number, suffix));
     }
 

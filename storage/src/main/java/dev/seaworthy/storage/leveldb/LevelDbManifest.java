@@ -24,7 +24,11 @@ public final class LevelDbManifest implements LevelDbLogScan.Visitor {
     private static final String ORDER = "leveldb.BytewiseComparator";
     private static final int SHIFT_MAX = 63;
 
+    /** @param firstKey with its tag */
+    record Placement(int level, byte[] firstKey) {}
+
     private final Map<Long, Long> tables = new TreeMap<>();
+    private final Map<Long, Placement> placements = new TreeMap<>();
 
     private long logNumber;
     private long previousLogNumber;
@@ -36,6 +40,11 @@ public final class LevelDbManifest implements LevelDbLogScan.Visitor {
     /** The tables of the store: size in bytes by file number. */
     Map<Long, Long> tables() {
         return tables;
+    }
+
+    /** Where one of those tables is. */
+    Placement placementOf(long table) {
+        return placements.get(table);
     }
 
     /** The number of the oldest live log file; all younger ones are live, too. */
@@ -79,13 +88,15 @@ public final class LevelDbManifest implements LevelDbLogScan.Visitor {
             }
             case DELETED_FILE -> {
                 number();
-                tables.remove(number());
+                long table = number();
+                tables.remove(table);
+                placements.remove(table);
             }
             case NEW_FILE -> {
-                number();
+                int level = (int) number();
                 long table = number();
                 tables.put(table, number());
-                bytes();
+                placements.put(table, new Placement(level, bytes()));
                 bytes();
             }
             case PREVIOUS_LOG_NUMBER -> previousLogNumber = number();

@@ -42,7 +42,7 @@ public final class LevelDbPairs {
         void onPut(byte[] key, byte[] value, Location location);
     }
 
-    private record Block(int offset, int bytes) {
+    record Block(int offset, int bytes) {
         static Block read(ByteBuffer handle) {
             return new Block(varint(handle), varint(handle));
         }
@@ -98,23 +98,36 @@ public final class LevelDbPairs {
      * @throws DamagedStoreException for the first that is wrong
      */
     static void verifyTable(Path file, long bytes) throws IOException {
-        long footerAt = bytes - FOOTER_BYTES;
         try (RandomFile table = RandomFile.forReading(file)) {
+            for (Block block : dataBlocks(file, table, bytes)) {
+                requireSound(file, block, readSound(table, block) != null);
+            }
+        }
+    }
+
+    /** Verifies the rest of such a table, and returns the blocks that have its pairs. */
+    static List<Block> dataBlocks(Path file, RandomFile table, long bytes) throws IOException {
+        long footerAt = bytes - FOOTER_BYTES;
+        try {
             ByteBuffer footer = ByteBuffer.wrap(table.readFully(footerAt, FOOTER_BYTES));
             if (!hasMagic(footer)) {
                 throw new IllegalArgumentException("another magic number");
             }
             Block metadata = Block.read(footer);
             Block index = Block.read(footer);
-            List<Block> blocks = new ArrayList<>(List.of(metadata, index));
+            List<Block> blocks = new ArrayList<>();
+            requireSound(file, metadata, readSound(table, metadata) != null);
+            requireSound(file, index, readSound(table, index) != null);
             visitBlock(table, index, (key, value, at) -> blocks.add(Block.read(ByteBuffer.wrap(value))));
-            for (Block block : blocks) {
-                if (readSound(table, block) == null) {
-                    throw new DamagedStoreException(file, block.offset(), "a block has a wrong checksum", null);
-                }
-            }
+            return blocks;
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new DamagedStoreException(file, footerAt, "the footer cannot be read", null);
+        }
+    }
+
+    static void requireSound(Path file, Block block, boolean isSound) {
+        if (!isSound) {
+            throw new DamagedStoreException(file, block.offset(), "a block has a wrong checksum", null);
         }
     }
 
@@ -215,7 +228,7 @@ public final class LevelDbPairs {
     }
 
     /** Returns false if the block is damaged. */
-    private static boolean visitBlock(RandomFile table, Block block, Visitor visitor) throws IOException {
+    static boolean visitBlock(RandomFile table, Block block, Visitor visitor) throws IOException {
         ByteBuffer in = readSound(table, block);
         if (in == null || in.get(block.bytes()) != 0) {
             return false;

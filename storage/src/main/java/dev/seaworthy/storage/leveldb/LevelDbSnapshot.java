@@ -136,6 +136,11 @@ public final class LevelDbSnapshot implements AutoCloseable {
         return new Page(page, rest);
     }
 
+    /** Describes damage that only the reader can see in these contents. */
+    public StoreException damaged(String reason) {
+        return failures.apply(new IOException("Corruption: " + reason));
+    }
+
     private void verifyIndexes(byte[] from, byte[] to) {
         try {
             if (indexes != null) {

@@ -77,7 +77,7 @@ final class Damage {
 
     private static String kindOf(Path file) {
         String name = file.getFileName().toString();
-        if (name.matches("(?i)lock|log.*|.*owner|founders")) {
+        if (name.matches("(?i)lock|audited|log.*|.*owner|founders")) {
             return "other";
         }
         return file.getParent().endsWith(Layout.SNAPSHOTS) ? "snapshot" : name.replaceAll(".*\\.|-.*", "");

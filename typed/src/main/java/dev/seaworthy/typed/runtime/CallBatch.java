@@ -169,6 +169,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             HeapGuard.requireRoomToApply(bytes.length);
             outcome.addTimersTo(changedTimers);
             growth.add(first, state.rows(), outcome);
+            replica.outcomes.onEvaluated(outcome);
             return bytes;
         }
 

@@ -53,20 +53,13 @@ public record CallOutcome(
         }
     }
 
-    /**
-     * Returns the state after the entry at this index.
-     *
-     * @throws IllegalStateException if the call was evaluated on other rows
-     */
-    State applyTo(State state, long index) {
+    /** Returns the state after the entry at this index. Throws if the checker finds this replica at fault. */
+    State applyTo(State state, long index, OutcomeChecker checker) {
         Rows rows = state.rows();
         for (Change change : changes) {
             rows = rows.with(change.key(), rows.get(change.key()), change.valueOrNull());
         }
-        if (rows.digest() != digest) {
-            throw new IllegalStateException("the tables of this replica differ from those on which the leader has run "
-                    + method + " for entry " + index + ": see docs/operators/divergence.md");
-        }
+        checker.check(this, index, rows);
         return new State(rows, isEarly ? 0 : index, version, epochMillis);
     }
 

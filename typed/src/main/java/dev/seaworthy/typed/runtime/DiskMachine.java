@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.durable.Audited;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.machine.CommandContext;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A service with its tables in LevelDB. The changes of a batch stay on the heap until it is committed. */
-public final class DiskMachine implements DurableStateMachine, EvaluatingHandler {
+public final class DiskMachine implements DurableStateMachine, EvaluatingHandler, Audited {
     private static final long BATCH_BYTES_MAX = 4 << 20;
 
     private final Dispatcher dispatcher;
@@ -138,6 +139,11 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
     @Override
     public Optional<byte[]> scrub(byte[] position) throws IOException {
         return database.scrub(position);
+    }
+
+    @Override
+    public Optional<? extends Exception> damageAtOpening() {
+        return database.damage();
     }
 
     @Override

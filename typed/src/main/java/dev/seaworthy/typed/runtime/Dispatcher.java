@@ -33,6 +33,7 @@ final class Dispatcher {
     final Gauges gauges;
     final RecentCalls recentCalls;
     final IndexVerifier indexes;
+    final OutcomeChecker outcomes = new OutcomeChecker();
     private final CallObserver observer;
     private final Map<String, Long> failedTimers = new TreeMap<>();
     private State state = State.EMPTY;
@@ -108,7 +109,7 @@ final class Dispatcher {
 
     byte[] applyOutcome(CommandContext context, InputStream bytes) {
         CallOutcome outcome = CallOutcome.read(bytes);
-        State next = outcome.applyTo(state, context.index());
+        State next = outcome.applyTo(state, context.index(), outcomes);
         boolean changesSchema = outcome.changesSchema();
         if (changesSchema || next.version() != state.version()) {
             schemas.check(next);

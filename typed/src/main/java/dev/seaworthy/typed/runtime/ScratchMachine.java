@@ -24,6 +24,7 @@ public final class ScratchMachine extends MachineWithoutRules implements Convert
 
     private final TableDatabase database;
     private final OutcomeListener listener;
+    private final OutcomeChecker outcomes = new OutcomeChecker();
     private LevelDbSnapshot stored;
     private State state;
     private long changedBytes;
@@ -69,7 +70,7 @@ public final class ScratchMachine extends MachineWithoutRules implements Convert
     @Override
     public byte[] applyOutcome(CommandContext context, String timerId, InputStream bytes) {
         CallOutcome outcome = CallOutcome.read(bytes);
-        State next = outcome.applyTo(state, context.index());
+        State next = outcome.applyTo(state, context.index(), outcomes);
         listener.onOutcome(context.index(), outcome, state.rows());
         state = next;
         outcome.effects().forEach(it -> it.applyTo(context));

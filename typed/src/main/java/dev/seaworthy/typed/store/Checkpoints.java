@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -54,11 +56,21 @@ public final class Checkpoints {
 
     private static void copy(LevelDbSnapshot stored, Path directory) throws IOException {
         RowCursor pairs = PairStream.allOf(State.of(stored).rows());
+        StateVerifier verifier = new StateVerifier();
+        Supplier<Map.Entry<byte[], byte[]>> verified = () -> {
+            Map.Entry<byte[], byte[]> pair = pairs.next();
+            if (pair != null) {
+                verifier.accept(pair.getKey(), pair.getValue());
+            } else if (!verifier.isComplete()) {
+                throw stored.damaged(StateVerifier.MISMATCH);
+            }
+            return pair;
+        };
         boolean hasMore = true;
         for (int number = 1; hasMore; number++) {
             try (OutputStream out =
                     Files.newOutputStream(directory.resolve(String.format(Locale.ROOT, "%08d%s", number, SUFFIX)))) {
-                hasMore = PairStream.write(pairs::next, out, FILE_BYTES);
+                hasMore = PairStream.write(verified, out, FILE_BYTES);
             }
         }
     }

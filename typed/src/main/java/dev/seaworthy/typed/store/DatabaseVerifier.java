@@ -2,6 +2,7 @@ package dev.seaworthy.typed.store;
 
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.storage.leveldb.LevelDbAudit;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -28,6 +29,9 @@ public final class DatabaseVerifier {
             LevelDbFiles.verify(tables, progress);
         }
         List<Path> checkpoint = Checkpoints.filesIn(directory);
+        if (hasTables && checkpoint.isEmpty()) {
+            verifyDigest(tables);
+        }
         for (Path file : checkpoint) {
             try {
                 Checkpoints.read(file, (key, value) -> progress.accept((long) key.length + value.length));
@@ -40,6 +44,19 @@ public final class DatabaseVerifier {
             }
         }
         return hasTables || !checkpoint.isEmpty();
+    }
+
+    private static void verifyDigest(Path tables) throws IOException {
+        StateVerifier verifier = new StateVerifier();
+        try {
+            var _ = LevelDbAudit.run(tables, verifier);
+        } catch (DamagedStoreException compressed) {
+            // All checksums are right, so these are the tables of another state machine.
+            return;
+        }
+        if (verifier.hasHeader()) {
+            verifier.requireComplete(tables);
+        }
     }
 
     /** Another state machine may have a folder of this name, with RocksDB or a LevelDB whose tables differ. */

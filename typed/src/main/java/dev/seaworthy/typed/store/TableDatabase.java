@@ -1,13 +1,16 @@
 package dev.seaworthy.typed.store;
 
 import dev.seaworthy.engine.machine.IncompatibleStateException;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.leveldb.LevelDbAudit;
 import dev.seaworthy.storage.leveldb.LevelDbProvider;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;
@@ -29,6 +32,9 @@ public final class TableDatabase {
     static final String FOLDER = "tables";
     private static final int IMPORT_BATCH_BYTES = 1 << 20;
 
+    /** An audit of more takes over a second, so the log explains the delay. */
+    private static final long SILENT_AUDIT_BYTES_MAX = 200 << 20;
+
     /** A page also ends after a megabyte. */
     private static final int SCRUBBED_ROWS_MAX = 16_384;
 
@@ -39,14 +45,43 @@ public final class TableDatabase {
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
 
+    /** What the audit has found; null if nothing, or if none was due. */
+    private DamagedStoreException damage;
+
     private TableDatabase(Path folder, WriteBufferBudget budget) {
         // A power failure can leave gaps after the last sync. The engine applies the commands after a cut again, and
         // refuses a database that ends before its log begins.
-        store = LevelDbStore.openCutting(folder, OPTIONS);
+        store = LevelDbStore.openCutting(folder, OPTIONS, () -> auditIfDue(folder));
         this.budget = budget;
     }
 
-    /** Opens a directory that is empty, has a database, or has a checkpoint. */
+    /** Leaves the rows that LevelDB might misread in the batch, to be written again. */
+    private void auditIfDue(Path folder) {
+        if (!LevelDbAudit.isDue(folder)) {
+            return;
+        }
+        if (DiskSpace.bytesBelow(folder) > SILENT_AUDIT_BYTES_MAX) {
+            System.getLogger(TableDatabase.class.getName())
+                    .log(System.Logger.Level.INFO, "verifying all rows in " + folder);
+        }
+        try {
+            StateVerifier verifier = new StateVerifier();
+            batch = LevelDbAudit.run(folder, verifier);
+            // An import verifies its result itself.
+            if (Checkpoints.filesIn(folder.getParent()).isEmpty()) {
+                verifier.requireComplete(folder);
+            }
+        } catch (DamagedStoreException e) {
+            damage = e;
+        } catch (IOException e) {
+            throw new StoreException("the tables in " + folder + " could not be read", e);
+        }
+    }
+
+    /**
+     * Opens a directory that is empty, has a database, or has a checkpoint. Reads the whole database if an earlier
+     * release or another program has opened it last, or if a read has met damage.
+     */
     public static TableDatabase open(Path directory, WriteBufferBudget budget) throws IOException {
         Path folder = directory.resolve(FOLDER);
         if (Files.notExists(folder) || Directories.isEmpty(folder)) {
@@ -54,6 +89,12 @@ public final class TableDatabase {
         }
         TableDatabase database = new TableDatabase(folder, budget);
         try {
+            if (!database.batch.changes().isEmpty()) {
+                database.sync();
+            }
+            if (database.damage == null) {
+                LevelDbAudit.onPassed(folder);
+            }
             // A simulated LevelDB verifies its indexes itself, and must not depend on the time.
             database.store.verifyIndexes(
                     folder.getFileSystem() instanceof LevelDbProvider ? () -> 0 : System::nanoTime);
@@ -83,6 +124,11 @@ public final class TableDatabase {
                     true);
         }
         Directories.rename(unfinished, folder);
+    }
+
+    /** The damage that was found while the database was opened. It can be used nevertheless. */
+    public Optional<DamagedStoreException> damage() {
+        return Optional.ofNullable(damage);
     }
 
     /** The key of one of the engine's records. */
