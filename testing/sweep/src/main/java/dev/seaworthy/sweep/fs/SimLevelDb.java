@@ -335,6 +335,7 @@ final class SimLevelDb {
         return pair == null ? null : pair.value().clone();
     }
 
+    @SuppressWarnings("DoNotCallSuggester") // it is called through a proxy
     public Snapshot getSnapshot() {
         throw new AssertionError("with an open snapshot, LevelDB's compactions bring back old values");
     }
