@@ -131,6 +131,8 @@ public final class Codecs {
             if (since > 1 && ofComponent.empty() == null) {
                 throw new IllegalArgumentException(
                         field + " is absent in older data, and its type has no empty value: make it Optional");
+            } else if (since > 1) {
+                KotlinDefaults.requireEmpty(shape.constructor(), components.size(), field);
             }
             StoredAs stored = component.placeOf(StoredAs.class).getAnnotation(StoredAs.class);
             String name = stored == null ? component.name() : stored.value();

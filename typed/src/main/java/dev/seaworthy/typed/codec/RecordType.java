@@ -65,6 +65,11 @@ public record RecordType(Class<?> type, List<Component> components, Factory fact
         return Reflection.accessible(Reflection.call(() -> type.getDeclaredConstructor(parameters)));
     }
 
+    /** Not for an object of Kotlin. */
+    Constructor<?> constructor() {
+        return constructorOf(type, components.stream().map(Component::accessor));
+    }
+
     /** Throws what the constructor throws. */
     public Object create(Object[] values) {
         return Reflection.call(() -> factory.create(values));

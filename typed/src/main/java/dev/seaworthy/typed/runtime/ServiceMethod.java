@@ -6,6 +6,7 @@ import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.codec.Codec;
 import dev.seaworthy.typed.codec.Codecs;
 import dev.seaworthy.typed.codec.Kotlin;
+import dev.seaworthy.typed.codec.KotlinDefaults;
 import dev.seaworthy.typed.codec.Reflection;
 import dev.seaworthy.typed.codec.Schema;
 import java.lang.reflect.Method;
@@ -59,6 +60,8 @@ public record ServiceMethod(
             } else if (arguments.stream().anyMatch(it -> it.since() > since)) {
                 throw new IllegalArgumentException(
                         name + " of " + where + " follows a newer argument: move that to the end");
+            } else if (since > 1) {
+                KotlinDefaults.requireEmpty(method, arguments.size(), name + " of " + where);
             }
             arguments.add(new Argument(name, codec, since));
         }
