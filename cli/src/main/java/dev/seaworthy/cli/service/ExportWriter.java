@@ -68,6 +68,10 @@ final class ExportWriter {
                     progress.show("exporting; " + NumberFormats.count(at.lines(), "line") + " so far");
                 }
             }
+            FileIds ids = new FileIds(lines);
+            if (!ids.isCovered()) {
+                write(ids.trailer() + "\n", out);
+            }
             out.force(false);
         } finally {
             progress.erase();
@@ -91,16 +95,18 @@ final class ExportWriter {
     private Position writePage(Json request, Position at, FileChannel out) throws IOException {
         StateInspector.Page page =
                 service.scan(ScanCommand.pageOf(request, at.next().orElse(null), Long.MAX_VALUE));
-        ByteBuffer text = StandardCharsets.UTF_8.encode(
-                page.items().stream().map(it -> it + "\n").collect(Collectors.joining()));
-        while (text.hasRemaining()) {
-            out.write(text);
-        }
+        write(page.items().stream().map(it -> it + "\n").collect(Collectors.joining()), out);
         return new Position(
                 at.digest(),
                 at.request() + (page.next() == null ? 1 : 0),
                 Optional.ofNullable(page.next()),
                 at.lines() + page.items().size(),
                 out.position());
+    }
+
+    private static void write(String text, FileChannel out) throws IOException {
+        for (ByteBuffer bytes = StandardCharsets.UTF_8.encode(text); bytes.hasRemaining(); ) {
+            out.write(bytes);
+        }
     }
 }

@@ -24,6 +24,7 @@ final class ImportFile implements AutoCloseable {
 
     private final Path file;
     private final JsonParser json;
+    private Json trailer;
 
     /** @param line where it begins, from 1 */
     record Item(long line, Json json) {}
@@ -35,6 +36,20 @@ final class ImportFile implements AutoCloseable {
 
     /** Null at the end of the file. */
     Item next() throws IOException {
+        Item item = nextObject();
+        while (item != null && item.json().text().startsWith("{\"" + FileIds.EXPORT_FIELD + "\":")) {
+            trailer = item.json();
+            item = nextObject();
+        }
+        return item;
+    }
+
+    /** The {@link FileIds#trailer} among the lines so far, which is no item; null if there was none. */
+    Json trailer() {
+        return trailer;
+    }
+
+    private Item nextObject() throws IOException {
         long line = 0;
         try {
             JsonToken token = json.nextToken();

@@ -106,15 +106,31 @@ public final class ServiceCommand implements Runnable {
             @Parameters(paramLabel = "VALUE", description = "Its whole new value.") String value,
             @Option(names = "--if", paramLabel = "VALUE", description = IF) String expected,
             @Option(names = "--if-absent", description = "Only if there is no such row.") boolean ifAbsent,
+            @Option(
+                            names = "--sequence",
+                            paramLabel = "NAME",
+                            description = "The key is an id from nextId(NAME): raise that sequence above it.")
+                    String sequence,
+            @Option(names = "--no-sequence", description = "The whole numbers in the key are no ids from nextId.")
+                    boolean noSequence,
             @Mixin ServiceOptions options) {
         return correct(
                 options,
                 Json.object(
-                        "table", table,
-                        "key", ServiceOptions.valueOf("KEY", key),
-                        "value", ServiceOptions.valueOf("VALUE", value),
-                        "if", ServiceOptions.valueOf("--if", expected),
-                        "ifAbsent", ifAbsent));
+                        "table",
+                        table,
+                        "key",
+                        ServiceOptions.valueOf("KEY", key),
+                        "value",
+                        ServiceOptions.valueOf("VALUE", value),
+                        "if",
+                        ServiceOptions.valueOf("--if", expected),
+                        "ifAbsent",
+                        ifAbsent,
+                        "sequence",
+                        sequence,
+                        "noSequence",
+                        noSequence ? true : null));
     }
 
     @Command(

@@ -62,6 +62,9 @@ final class ServiceImportCommand implements Callable<Integer> {
     private boolean restarts;
 
     @Mixin
+    private SequenceOptions sequences;
+
+    @Mixin
     private ServiceOptions options;
 
     @Mixin
@@ -123,6 +126,9 @@ final class ServiceImportCommand implements Callable<Integer> {
         } else if (!targets.all.stream().allMatch(it -> it.continues)) {
             check(targets);
         }
+        Map<String, Long> raised = sequences.resolve(
+                new FileIds(file),
+                targets.all.stream().filter(it -> it.groupId == 0).findAny().map(it -> it.service));
         if (onlyChecks) {
             progress.erase();
             return options.print(
@@ -133,7 +139,7 @@ final class ServiceImportCommand implements Callable<Integer> {
         if (targets.all.stream().anyMatch(it -> it.continues)) {
             options.client.err().println("continuing after " + NumberFormats.count(lines, "line"));
         }
-        write(targets, id);
+        write(targets, id, raised);
         progress.erase();
         return options.print(Json.object("imported", lines), "imported " + NumberFormats.count(lines, "line"));
     }
@@ -203,7 +209,7 @@ final class ServiceImportCommand implements Callable<Integer> {
         }
     }
 
-    private void write(ImportTargets targets, String id) throws IOException {
+    private void write(ImportTargets targets, String id, Map<String, Long> raised) throws IOException {
         Map<Target, Integer> versions = new HashMap<>();
         for (Target target : targets.all) {
             int version = new Fields("the description", target.service.describe()).get("codeVersion", Integer.class);
@@ -214,6 +220,8 @@ final class ServiceImportCommand implements Callable<Integer> {
             if (staysSuspended) {
                 target.service.execute(version, "$suspend", true);
             }
+            raised.forEach((name, last) -> execute(
+                    target, "the sequence " + name, version, "$correct", Json.object("sequence", name, "value", last)));
         }
         try (ImportFile in = new ImportFile(file)) {
             targets.forEachBatch(in, (target, batch) -> {

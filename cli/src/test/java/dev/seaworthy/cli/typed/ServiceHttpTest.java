@@ -116,7 +116,7 @@ class ServiceHttpTest {
                 tokens.put(user, answer.replaceFirst(".*'token':'([^']+)'.*", "$1"));
             }
             String url = server + "/service/";
-            String row = "[{'table':'loans','key':1,'value':{'reader':'a','book':'b','days':1}}]";
+            String row = "[{'table':'loans','key':1,'value':{'reader':'a','book':'b','days':1},'sequence':'loan'}]";
             assertBegins("401", post(url + "sign", ""));
             assertBegins("401", send(HttpRequest.newBuilder(URI.create(url + "openapi.json"))));
             assertBegins("401", post(url + "sign", "", "Authorization", "wrong"));

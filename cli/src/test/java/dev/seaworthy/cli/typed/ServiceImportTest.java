@@ -12,11 +12,14 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.typed.Index;
 import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.TableAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -113,6 +116,100 @@ class ServiceImportTest {
         }
     }
 
+    private static String sequence(String name, long last) {
+        return json("{'sequence':'" + name + "','value':" + last + "}");
+    }
+
+    private static String slot(long shelf) {
+        return json("{'table':'slots','key':{'place':{'floor':'LOWER','shelf':" + shelf + "},'room':''},'value':'1'}");
+    }
+
+    private static void assertNextLoan(long id, Deployment cluster) {
+        assertEquals(List.of("" + id), lines(cluster.operate("call", "lend", "ann", "new " + id, 7, "P1D")));
+    }
+
+    @Test
+    void keysThatNextIdMightIssueAgainAreRefusedUntilAnOptionExplainsThem() throws Exception {
+        String third = loan(3, "Emma");
+        try (Deployment cluster = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            for (List<String> unsafe : List.of(
+                    List.of(third),
+                    List.of(sequence("loan", 2), third),
+                    List.of(sequence("loan", 2), sequence("other", 9), third),
+                    List.of(sequence("other", 9), third, slot(1)))) {
+                assertFails(2, "loans up to 3", cluster.operate("import", write(unsafe)));
+            }
+            Path both = write(List.of(sequence("loan", 2), third, slot(70)));
+            assertFails(2, "loans up to 3", cluster.operate("import", both, "--check", "--no-sequence=slots"));
+            assertFails(2, "slots.place.shelf up to 70", cluster.operate("import", both, "--sequence=loans=loan"));
+            assertEquals(List.of(), lines(cluster.operate("scan", "loans")));
+
+            cluster.operate("import", both, "--sequence=loans=loan", "--no-sequence=slots.place.shelf")
+                    .expect(0);
+            assertNextLoan(4, cluster);
+            cluster.operate(
+                            "import",
+                            write(cluster.operate("scan", "loans").out().lines().toList()))
+                    .expect(0);
+            cluster.operate("import", write(List.of(loan(8, "Dune"), sequence("loan", 8))))
+                    .expect(0);
+            assertNextLoan(9, cluster);
+            cluster.operate("import", write(List.of(slot(80))), "--sequence=slots=loan")
+                    .expect(0);
+            assertNextLoan(81, cluster);
+        }
+    }
+
+    @Test
+    void rowAheadOfItsTableIsPutOnlyWithAWordAboutItsSequence() throws Exception {
+        try (Deployment cluster = start(Kind.MEMBERS_ON_DISK, Library.Rules.OPEN)) {
+            String emma = json("{'book':'Emma','days':7,'reader':'ann'}");
+            String shelf = json("{'place':{'floor':'LOWER','shelf':70},'room':''}");
+            assertFails(2, "nextId might issue 5 for loans", cluster.operate("put", "loans", 5, emma));
+            assertFails(2, "70 for slots.place.shelf", cluster.operate("put", "slots", shelf, json("'1'")));
+            assertEquals(List.of(), lines(cluster.operate("scan", "loans")));
+
+            cluster.operate("put", "loans", 5, emma, "--sequence=loan").expect(0);
+            cluster.operate("put", "loans", 2, emma.replace("Emma", "Dune")).expect(0);
+            cluster.operate("put", "slots", shelf, json("'1'"), "--no-sequence").expect(0);
+            assertNextLoan(6, cluster);
+        }
+    }
+
+    @Test
+    void wholeExportNeedsNoOptionUnlessItsIdsAreEdited() throws Exception {
+        List<String> exported;
+        try (Deployment old = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            old.operate("import", write(List.of(sequence("loan", 3), loan(3, "Emma"), slot(70))), "--no-sequence=slots")
+                    .expect(0);
+            exported = export(old, "whole");
+        }
+        try (Deployment next = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
+            List<String> longer = new ArrayList<>(exported);
+            longer.add(2, loan(4, "Dune"));
+            assertFails(2, "loans up to 4", next.operate("import", write(longer)));
+            assertFails(2, "loans up to 3", next.operate("import", write(exported.subList(1, exported.size()))));
+
+            assertEquals(List.of("imported 3 lines"), lines(next.operate("import", home.resolve("whole"))));
+            assertNextLoan(4, next);
+        }
+    }
+
+    @Test
+    void idsThatAreRoutedToGroupsRaiseTheSequenceOfEach() throws Exception {
+        try (Deployment hosts = start(Kind.HOSTS_IN_MEMORY, Library.Rules.OPEN)) {
+            ServiceClient<Library> second =
+                    ServiceClient.of(Library.class, hosts.createGroup(2).join());
+            String command = "service import " + write(loans(9)) + " --groups=2 --endpoints=" + hosts.endpoints();
+            assertFails(2, "loans up to 9", Shell.run(command.split(" ")));
+
+            Shell.run((command + " --sequence=loans=loan").split(" ")).expect(0);
+
+            assertNextLoan(10, hosts);
+            assertEquals(10, second.blocking().lend("ann", "Ada", 7, Duration.ofDays(1)));
+        }
+    }
+
     @Test
     void badLineIsNamedBeforeAnythingIsWritten() throws Exception {
         Map<String, String> problems = Map.of(
@@ -140,7 +237,8 @@ class ServiceImportTest {
             }
             Path latin = Files.write(home.resolve("latin"), loans(2), StandardCharsets.ISO_8859_1);
             assertFails(2, "line 1: this is not UTF-8", cluster.operate("import", latin));
-            cluster.operate("import", write(loans(5)), "--check").expect(0);
+            cluster.operate("import", write(loans(5)), "--check", "--sequence=loans=loan")
+                    .expect(0);
             assertEquals(List.of(), lines(cluster.operate("scan", "loans")));
         }
     }
@@ -154,7 +252,7 @@ class ServiceImportTest {
                     ("\uFEFF" + clean).getBytes(StandardCharsets.UTF_16LE),
                     clean.replace("\n", "\r").replace(",", ",\n\t").getBytes(StandardCharsets.UTF_8),
                     ("[" + clean.replace("\n", ",") + "]").getBytes(StandardCharsets.UTF_8))) {
-                cluster.operate("import", Files.write(home.resolve("saved"), saved))
+                cluster.operate("import", Files.write(home.resolve("saved"), saved), "--sequence=loans=loan")
                         .expect(0);
                 assertEquals(
                         loans(2), cluster.operate("scan", "loans").out().lines().toList());
@@ -175,12 +273,19 @@ class ServiceImportTest {
         });
         List<String> lines = loans(2_500);
         lines.add(0, json("{'timer':'x','due':'2020-01-01T00:00:00Z','method':'remind','arguments':[2500]}"));
+        lines.add(sequence("loan", 2_500));
         Path file = write(lines);
         try (Deployment cluster = start(
                 Kind.MEMBERS_ON_DISK,
                 Service.of(Library.class, Library.Rules::new, faulty).withTableAccess(TableAccess.WRITE))) {
-            assertFails(2, "stopped at lines 2001 to 2501", cluster.operate("import", file));
+            assertFails(2, "stopped at lines 2001 to 2502", cluster.operate("import", file));
             cluster.restartAll();
+            assertEquals(
+                    sequence("loan", 2_500),
+                    cluster.operate("call", "$scan", json("{'all':'sequences'}"))
+                            .json()
+                            .at("/items/0")
+                            .toString());
             assertFails(1, "was interrupted after 2,000 lines", cluster.operate("import", write(loans(1))));
             cluster.operate("delete", "loans", 1).expect(0);
             assertTrue(cluster.operate("import", file).expect(0).err().contains("continuing after 2,000 lines"));
@@ -203,7 +308,7 @@ class ServiceImportTest {
                 .toList();
         Path file = home.resolve("export");
         try (Deployment cluster = start(Kind.MEMBERS_IN_MEMORY, Library.Rules.OPEN)) {
-            cluster.operate("import", write(rows)).expect(0);
+            cluster.operate("import", write(rows), "--no-sequence=slots").expect(0);
             Process first = Shell.process(
                             "service", "export", file.toString(), "--timeout=2m", "--endpoints=" + cluster.endpoints())
                     .start();
@@ -212,7 +317,9 @@ class ServiceImportTest {
             assumeTrue(Files.notExists(file), "the export has ended before it was killed");
             cluster.operate("call", "lend", "ann", "Emma", 7, "P1D").expect(0);
             assertTrue(cluster.operate("export", file).expect(0).err().contains("continuing after"));
-            assertEquals(rows, Files.readAllLines(file));
+            List<String> exported = Files.readAllLines(file);
+            assertEquals(rows, exported.subList(0, exported.size() - 1));
+            assertTrue(exported.getLast().contains("exportedIds"));
         }
         Path foreign = Files.createFile(
                 Files.createDirectory(home.resolve("other.export")).resolve("notes"));

@@ -8,11 +8,13 @@ import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.runtime.ServiceAdministration.Conflict;
 import dev.seaworthy.typed.runtime.ServiceAdministration.InvalidInput;
+import dev.seaworthy.typed.schema.KeyNumbers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Writes the items that an {@link StateInspector} reads. They pass through the user's types, so they are checked like
@@ -21,7 +23,12 @@ import java.util.List;
 record ItemWriter(Definition definition, OpenTransaction tx) {
     /** See {@link ServiceAdministration#$correct}. */
     Json correct(Json request) {
-        Fields fields = new Fields("the correction", request).allowOnly("table", "key", "value", "if", "ifAbsent");
+        Fields fields = new Fields("the correction", request)
+                .allowOnly("table", "key", "value", "if", "ifAbsent", "sequence", "noSequence");
+        if (fields.has("sequence") && !fields.has("table")) {
+            var _ = write(request);
+            return Json.object();
+        }
         return correct(tableOf(fields), fields);
     }
 
@@ -38,11 +45,42 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
                             ? "the row does not exist"
                             : "the row has the value " + Failures.abbreviate(before.text()));
         } else if (request.has("value")) {
+            Map<String, Long> numbers = KeyNumbers.of(table.table.name(), request.get("key"));
+            if (request.has("sequence")) {
+                numbers.values().forEach(it -> raise(request.get("sequence", String.class), it));
+            }
+            boolean isOpen = before == null && !request.has("sequence") && !request.is("noSequence");
+            Map<String, Long> passed = isOpen && !numbers.isEmpty() ? numbersOfLastRow(table) : numbers;
             put(table, request);
+            numbers.forEach((path, it) -> requirePassed(path, it, passed.getOrDefault(path, 0L)));
         } else {
             tx.remove(table.table, key);
         }
         return Json.object("before", before);
+    }
+
+    /** If a sequence issues such numbers, it has passed these. */
+    private <K> Map<String, Long> numbersOfLastRow(TableFormat<K, ?> table) {
+        return new TableScan<>(tx.sourceOf(table))
+                .descending()
+                .keys()
+                .findFirst()
+                .map(it -> KeyNumbers.of(table.table.name(), table.keyAsJson(it, tx.version())))
+                .orElse(Map.of());
+    }
+
+    private static void requirePassed(String path, long number, long passed) {
+        if (number > passed) {
+            throw new InvalidInput("nextId might issue " + number + " for " + path + ", which would overwrite this row:"
+                    + " add --sequence NAME with the name that the rules give to nextId, or --no-sequence if the key"
+                    + " is no such id");
+        }
+    }
+
+    /** Never lowers it, because an id that the service has handed out must not come again. */
+    private void raise(String sequence, long id) {
+        long last = tx.get(TableFormat.SEQUENCES, sequence).orElse(0L);
+        tx.add(TableFormat.SEQUENCES, sequence, Math.max(last, id) - last);
     }
 
     /** Returns the keys of the pairs that no other item may write. */
@@ -52,9 +90,7 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
             return put(tableOf(fields), fields.allowOnly("table", "key", "value", "indexKey"));
         } else if (fields.has("sequence")) {
             String name = fields.allowOnly("sequence", "value").get("sequence", String.class);
-            // An id that the service has handed out must not come again.
-            long last = tx.get(TableFormat.SEQUENCES, name).orElse(0L);
-            tx.add(TableFormat.SEQUENCES, name, Math.max(last, fields.get("value", Long.class)) - last);
+            raise(name, fields.get("value", Long.class));
             return List.of(TableFormat.SEQUENCES.encodeKey(name));
         } else if (fields.has("timer")) {
             return writeTimer(fields);

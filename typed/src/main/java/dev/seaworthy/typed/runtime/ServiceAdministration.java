@@ -82,6 +82,9 @@ public interface ServiceAdministration {
     /**
      * Changes the row with a {@code table} and a {@code key}: to its {@code value}, or removes it if there is none. The
      * conditions are {@code if}, with the present value, and {@code ifAbsent}. Returns the value {@code before}.
+     *
+     * <p>A new row with a whole number in its key, above that of the table's last row, needs the name of the
+     * {@code sequence} to raise, or {@code noSequence}. Without a table, the request is an item that is a sequence.
      */
     Json $correct(Json request) throws Refusal;
 

@@ -85,6 +85,10 @@ final class TableFormat<K, V> {
         return (K) keys.read(new KeyBuffer(key, prefix.length));
     }
 
+    Json keyAsJson(K key, int version) {
+        return Json.ofEncoded(keysAsValues.encode(key, version));
+    }
+
     K parseKey(Json key, int version) {
         return keysAsValues.decode(key.bytes(), version);
     }
