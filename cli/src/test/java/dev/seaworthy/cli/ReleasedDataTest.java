@@ -333,6 +333,7 @@ public class ReleasedDataTest {
                         "snapshot",
                         "restore",
                         backup.toString(),
+                        "--keep-revisions",
                         "--dir=" + folder,
                         "--peers=1=" + free.get(0),
                         "--clients=1=" + free.get(1))

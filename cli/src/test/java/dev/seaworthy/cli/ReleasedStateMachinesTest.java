@@ -54,9 +54,15 @@ class ReleasedStateMachinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {IN_MEMORY, ON_DISK})
-    void backupKeepsTheStateEventsAndTimer(String kind) throws Exception {
+    void backupKeepsTheStateAndTimer(String kind) throws Exception {
         String peer = ReleasedDataTest.restore(ReleasedDataTest.THIRD.resolve("backup-" + kind), home);
-        assertResumes(kind, home.resolve("node-1/data"), peer, List.of(1, 2, 3, 1003));
+        try (RaftServer server = startMember(kind, home.resolve("node-1/data"), peer)) {
+            // The pending timer adds 1,000.
+            while (number(server.query(QUERY)) == 3) {
+                Thread.sleep(10);
+            }
+            assertEquals(1004, number(server.propose(ADD, 2)));
+        }
     }
 
     @ParameterizedTest
@@ -129,8 +135,7 @@ class ReleasedStateMachinesTest {
         return builder.start();
     }
 
-    /** @param values the recorded events, and then that of the pending timer */
-    private static void assertResumes(String kind, Path data, String peer, List<Integer> values) throws Exception {
+    private static RaftServer startMember(String kind, Path data, String peer) throws IOException {
         RaftServerBuilder builder = RaftServer.builder()
                 .directory(data)
                 .nodeId(1)
@@ -141,8 +146,13 @@ class ReleasedStateMachinesTest {
         } else {
             builder.durableStateMachine(ReleasedTally.OnDisk::new);
         }
+        return builder.start();
+    }
+
+    /** @param values the recorded events, and then that of the pending timer */
+    private static void assertResumes(String kind, Path data, String peer, List<Integer> values) throws Exception {
         BlockingQueue<Subscription.Event> events = new LinkedBlockingQueue<>();
-        try (RaftServer server = builder.start();
+        try (RaftServer server = startMember(kind, data, peer);
                 Subscription subscription = server.subscribe("values", 1, events::add)) {
             subscription.started().get();
             for (int i = 0; i < values.size(); i++) {

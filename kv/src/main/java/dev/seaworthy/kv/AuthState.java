@@ -43,6 +43,10 @@ public final class AuthState {
         return revision;
     }
 
+    AuthState atLeastAt(long leastRevision) {
+        return new AuthState(enabled, Math.max(revision, leastRevision), secret, users, roles);
+    }
+
     /** Whether there have ever been users or roles, even if all of them are gone. */
     public boolean hasEverChanged() {
         return revision > NONE.revision;

@@ -80,20 +80,26 @@ public final class StoreBuilder {
 
     /**
      * Returns a store with the current pairs, leases and users of another one, at a revision that is higher by
-     * {@code amount}, and compacted at that revision. Pairs keep their own revisions.
+     * {@code amount}, and compacted at that revision. Pairs keep their own revisions. If authentication is enabled, its
+     * revision rises as far, so that no token for a lost password fits a new one.
      *
-     * @throws IllegalArgumentException if the amount is not positive, or the revision would exceed 2^62
+     * @throws IllegalArgumentException if the amount is negative, or the revision would exceed 2^62
      */
     public static KvStateMachine withBumpedRevision(StoreView store, long amount) {
-        if (amount < 1 || amount > BUMPED_REVISION_MAX - store.revision()) {
-            throw new IllegalArgumentException("revision " + store.revision() + " can be raised by 1 to "
-                    + (BUMPED_REVISION_MAX - store.revision()) + ", not by " + amount);
-        }
+        requireBumpable(store, amount);
         long bumped = store.revision() + amount;
         History history = new History(bumped, bumped, store.live(), List.of(), List.of(), store.limits());
         history.setLeases(store.leaseState());
-        history.setAuth(store.auth());
+        history.setAuth(store.auth().enabled() ? store.auth().atLeastAt(bumped) : store.auth());
         return new KvStateMachine(new KvStore(history));
+    }
+
+    /** Throws as {@link #withBumpedRevision} does. */
+    public static void requireBumpable(StoreView store, long amount) {
+        if (amount < 0 || amount > BUMPED_REVISION_MAX - store.revision()) {
+            throw new IllegalArgumentException("revision " + store.revision() + " can be raised by 1 to "
+                    + (BUMPED_REVISION_MAX - store.revision()) + ", not by " + amount);
+        }
     }
 
     private void change(long at, byte[] key, StoredPair after) {

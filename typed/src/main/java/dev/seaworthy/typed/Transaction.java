@@ -68,7 +68,10 @@ public interface Transaction {
     /** Removes a row, and returns whether there was one. */
     <K> boolean remove(Table<K, ?> table, K key);
 
-    /** The next number of a named sequence, from 1. Each group has its own sequences. */
+    /**
+     * The next number of a named sequence, from 1. Each group has its own sequences. After a restore or a recovery, all
+     * sequences continue at the time in microseconds since 1970, which has 16 digits, so that no id is issued twice.
+     */
     long nextId(String sequence);
 
     /**

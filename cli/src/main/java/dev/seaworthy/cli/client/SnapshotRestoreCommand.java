@@ -11,6 +11,7 @@ import dev.seaworthy.cli.etcdflags.InitialCluster;
 import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.cli.node.RevisionBump;
 import dev.seaworthy.cli.recovery.RestoreOptions;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
@@ -54,6 +55,8 @@ import picocli.CommandLine.Spec;
         })
 final class SnapshotRestoreCommand implements Callable<Integer> {
     private static final Convertible ANY_SERVICE = ScratchMachine.anyService(OutcomeListener.NONE);
+
+    private final Renumbering numbers = Renumbering.at(System.currentTimeMillis());
 
     @ParentCommand
     private SnapshotCommand parent;
@@ -161,8 +164,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
                     "--tables is only for --dir: hosts, and members with --data-dir, convert a backup themselves");
         }
         if (layout == 0 && !ofOneMember && (groups.isGiven() || BackupFiles.isAt(file))) {
-            if (walDirectory != null || skipHashCheck || bump.amount() > 0) {
-                throw new BadInputException("--wal-dir, --skip-hash-check and --bump-revision are not for groups");
+            if (walDirectory != null || skipHashCheck || bump.amount() != 0) {
+                throw new BadInputException(
+                        "--wal-dir, --skip-hash-check and the options for revisions are not for groups");
             }
             return report.attempt(() -> restoreGroups(report, progress));
         } else if (Files.isDirectory(file) && BackupFiles.isAt(file)) {
@@ -213,7 +217,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
             throw new BadInputException(
                     file + " cannot be " + (suspended ? "suspended: " : "converted: ") + e.getMessage(), e);
         }
-        bump.applyTo(content.state());
+        bump.requireFit(content.state(), numbers);
         StateTransfer.warnOfLargeValues(content.state(), "seaworthy snapshot", options.err());
     }
 
@@ -232,7 +236,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
                 folder,
                 peers,
                 clients,
-                FoundingState.restore(content.state(), content.last()),
+                FoundingState.restore(content.state(), content.last(), numbers, bump.amount()),
                 content.state(),
                 content::createDatabaseAt,
                 progress);

@@ -6,6 +6,7 @@ import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.cli.recovery.Terminal;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
@@ -63,7 +64,7 @@ final class MemberRecover {
 
     /** Whether an option is given that hosts have no use for. */
     boolean isGiven() {
-        return config != null || stateMachine != null || bump.amount() > 0;
+        return config != null || stateMachine != null || bump.amount() != 0;
     }
 
     /** Returns the exit code. A node with etcd's flags needs no change of them. */
@@ -100,6 +101,7 @@ final class MemberRecover {
                         data,
                         others,
                         StateMachineClass.instantiate(stateMachine),
+                        Renumbering.at(System.currentTimeMillis()),
                         bump.amount(),
                         () -> ClusterInitializer.randomId(random),
                         terminal)

@@ -104,7 +104,8 @@ public final class RecoverCommand implements Callable<Integer> {
                     + " save', and restore that backup");
         }
         if (member.isGiven()) {
-            throw new BadInputException("--config, --state-machine and --bump-revision are for members, not for hosts");
+            throw new BadInputException(
+                    "--config, --state-machine and the options for revisions are for members, not for hosts");
         }
         if (ofCatalog != (member.directory != null)) {
             throw new BadInputException(

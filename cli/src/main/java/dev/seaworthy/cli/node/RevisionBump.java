@@ -1,29 +1,40 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import picocli.CommandLine.Option;
 
-/** The options that keep the revision of a new cluster above all that clients of the old one have seen. */
+/** The options for the revision of a restored or recovered cluster. */
 public final class RevisionBump {
     @Option(
             names = "--bump-revision",
             paramLabel = "N",
-            description = "Raise the revision by N, which should exceed the number of writes that were lost, such as "
-                    + "1000000000. Requires --mark-compacted.")
+            description = "Raise the revision by at least N. By default, it rises to the time in microseconds since "
+                    + "1970. Requires --mark-compacted.")
     private long amount;
 
     @Option(
             names = "--mark-compacted",
-            description = "Compact the history up to the raised revision, so that watches of the old cluster end "
-                    + "and their clients read all keys again. Requires --bump-revision.")
+            description = "Compact the history up to the raised revision, which is also the default. Requires "
+                    + "--bump-revision.")
     private boolean markCompacted;
 
-    /** @throws BadInputException unless both options are given, or neither */
+    @Option(
+            names = "--keep-revisions",
+            description = "Continue at the same revision, with the history of the keys. Only for a state after which "
+                    + "nothing was written, or for a copy that you inspect: revisions and the fencing tokens of locks "
+                    + "would otherwise repeat.")
+    private boolean keepsRevisions;
+
+    /** @throws BadInputException if the options do not go together */
     public void validate() {
         if (amount < 0) {
             throw new BadInputException("--bump-revision must be positive, not " + amount);
+        }
+        if (keepsRevisions && (amount > 0 || markCompacted)) {
+            throw new BadInputException("give either --keep-revisions, or --bump-revision and --mark-compacted");
         }
         if (amount > 0 && !markCompacted) {
             throw new BadInputException("--bump-revision requires --mark-compacted: otherwise watchers would continue"
@@ -34,20 +45,16 @@ public final class RevisionBump {
         }
     }
 
-    /** What is added to the revision. Throws as {@link #validate} does. */
+    /** The bump for {@link FoundingState#restore}. Throws as {@link #validate} does. */
     public long amount() {
         validate();
-        return amount;
+        return keepsRevisions ? FoundingState.KEEP_REVISIONS : amount;
     }
 
-    /**
-     * Raises the revision of a state, if that was asked for.
-     *
-     * @throws BadInputException if the revision would be too large
-     */
-    public void applyTo(CompositeStateMachine state) {
+    /** @throws BadInputException if the revision of this state would be too large */
+    public void requireFit(CompositeStateMachine state, Renumbering numbers) {
         try {
-            FoundingState.bumpRevision(state, amount);
+            var _ = FoundingState.renumbered(state.store().view(), numbers, amount);
         } catch (IllegalArgumentException tooLarge) {
             throw new BadInputException("--bump-revision: " + tooLarge.getMessage(), tooLarge);
         }

@@ -55,6 +55,9 @@ class SnapshotCommandTest {
 
     private static final int PIECE_BYTES = 32 << 10;
 
+    /** More than the clock adds to a revision. */
+    private static final long FAR_AHEAD = 1L << 55;
+
     @TempDir
     Path home;
 
@@ -197,14 +200,29 @@ class SnapshotCommandTest {
         restore(file, "--bump-revision", "" + Long.MAX_VALUE, "--mark-compacted")
                 .expect(2);
 
-        String said = restore(file, "--bump-revision", "1000", "--mark-compacted")
+        String said = restore(file, "--bump-revision", "" + FAR_AHEAD, "--mark-compacted")
                 .expect(0)
                 .err();
 
         assertTrue(said.contains("a database of etcd without a checksum") && !said.contains("--max-"), said);
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         var _ = MemberData.replay(home.resolve("new/node-1/data"), state);
-        assertEquals(new StateSummary(1004, 1004, 3, false), StateSummary.of(state));
+        long revision = state.store().revision();
+        assertTrue(revision >= 4 + FAR_AHEAD);
+        assertEquals(new StateSummary(revision, revision, 3, false), StateSummary.of(state));
+    }
+
+    @Test
+    void aRestoreKeepsTheRevisionAndTheHistoryOnlyOnRequest() throws IOException {
+        Path file = database(3, 1);
+        restore(file, "--keep-revisions", "--bump-revision=1", "--mark-compacted")
+                .expect(2);
+
+        restore(file, "--keep-revisions").expect(0);
+
+        CompositeStateMachine state = new CompositeStateMachine(records -> {});
+        var _ = MemberData.replay(home.resolve("new/node-1/data"), state);
+        assertEquals(new StateSummary(4, 0, 3, false), StateSummary.of(state));
     }
 
     @Test

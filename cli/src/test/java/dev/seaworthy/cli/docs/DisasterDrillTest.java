@@ -104,7 +104,7 @@ class DisasterDrillTest {
         follow(majority.get(2), 1);
         startMember(1);
         assertTrue(run("get key --endpoints " + endpoints).expect(0).out().contains("first"));
-        run("put key second --endpoints " + endpoints).expect(0);
+        long lostRevision = put("second");
 
         lose(1);
         for (int node : NODES) {
@@ -119,17 +119,20 @@ class DisasterDrillTest {
                     .out()
                     .contains("first"));
         }
-        assertEquals(
-                1_000_000_003,
-                run("put key third --json --endpoints " + endpoints)
-                        .expect(0)
-                        .json()
-                        .findValue("revision")
-                        .asLong());
+        assertTrue(put("third") > lostRevision);
         assertTrue(run("snapshot restore " + home + "/backup --data-dir " + data(1))
                 .expect(ExitCode.BAD_INPUT)
                 .err()
                 .contains("is not empty, and was not changed"));
+    }
+
+    /** Returns the revision of the write. */
+    private long put(String value) {
+        return run("put key " + value + " --json --endpoints " + endpoints)
+                .expect(0)
+                .json()
+                .findValue("revision")
+                .asLong();
     }
 
     @Test

@@ -90,7 +90,7 @@ class ApplicationToolsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void restoreAndRecoverKeepStateTimersEventsAndVersion(boolean durable) throws Exception {
+    void restoreAndRecoverKeepStateTimersAndVersion(boolean durable) throws Exception {
         try (RaftServer server = start("data", durable)) {
             await(() -> metric(server, "application_cluster_version") == 2);
             propose(server, "tomorrow");
@@ -144,7 +144,6 @@ class ApplicationToolsTest {
         }
         assertEquals(2, view.version());
         assertEquals(1, view.timers().size());
-        assertEquals(value + 1, view.events().next());
         try (RaftServer server = start(data, durable)) {
             assertEquals(value + 1, propose(server, "add"));
         }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -80,13 +79,13 @@ class RecoverCommandTest {
     /** Segments may have been chosen because LevelDB's native library does not run on the machine. */
     @Test
     void aLogInSegmentsIsRecoveredIntoSegmentsWithoutLevelDb() throws IOException {
-        Shell.Outcome recovered = recover().expect(0);
+        Shell.Outcome recovered = recover("--keep-revisions").expect(0);
 
         assertTrue(recovered.out().contains("with 3 keys at revision 4"), recovered::out);
         assertNotEquals(before.clusterId(), DataDirectory.identityOf(data).clusterId());
         assertEquals(LogStoreKind.SEGMENTS, DataDirectory.logStoreOf(data));
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        assertEquals(new EntryId(3, 3), MemberData.replay(data, state));
+        assertTrue(MemberData.replay(data, state).term() > 1_000_000_000);
         assertEquals(3, state.store().size());
         try (Stream<Path> files = Files.walk(home)) {
             assertEquals(
@@ -123,7 +122,7 @@ class RecoverCommandTest {
         assertTrue(refused.err().contains("--accept-damage"), refused::err);
         assertEquals(damaged, Inspector.inspect(data));
         Shell.Outcome recovered = recover("--accept-damage").expect(0);
-        assertTrue(recovered.out().contains("with 1 key at revision 2"), recovered::out);
+        assertTrue(recovered.out().contains("with 1 key at"), recovered::out);
         assertEquals(damaged, Inspector.inspect(data.resolveSibling("data-before-recovery")));
     }
 
@@ -215,13 +214,16 @@ class RecoverCommandTest {
 
     @Test
     void theRevisionCanBeBumpedAsInARestore() {
-        Shell.Outcome recovered =
-                recover("--bump-revision", "1000", "--mark-compacted").expect(0);
+        long beyondTheClock = 1L << 55;
 
-        assertTrue(recovered.out().contains("with 3 keys at revision 1004"), recovered::out);
+        Shell.Outcome recovered = recover("--bump-revision", "" + beyondTheClock, "--mark-compacted")
+                .expect(0);
+
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        assertEquals(new EntryId(3, 3), MemberData.replay(data, state));
-        assertEquals(1004, state.store().compactedRevision());
+        var _ = MemberData.replay(data, state);
+        long revision = state.store().compactedRevision();
+        assertTrue(revision >= 4 + beyondTheClock);
+        assertTrue(recovered.out().contains("with 3 keys at revision " + revision), recovered::out);
     }
 
     @Test

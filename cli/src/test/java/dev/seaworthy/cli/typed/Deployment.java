@@ -213,6 +213,11 @@ final class Deployment implements AutoCloseable {
         }
     }
 
+    /** The term of group 1 on the first host. */
+    long lastTerm() {
+        return hosts.server(1).status(1).join().replica().term();
+    }
+
     /** 0 while a member is too busy to report it. */
     long commitIndex(long node) {
         return hosts != null

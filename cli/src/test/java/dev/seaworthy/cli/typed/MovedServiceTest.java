@@ -51,6 +51,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -172,17 +173,16 @@ class MovedServiceTest {
         }
     }
 
-    private static void assertContinues(ServiceClient<Shop> client, boolean hasEvents) throws InterruptedException {
+    private static void assertContinues(ServiceClient<Shop> client) throws InterruptedException {
         BlockingQueue<Long> events = new LinkedBlockingQueue<>();
-        if (hasEvents) {
-            client.subscribe(Shop.ORDERED, 1, events::add).started().join();
-            assertEquals(List.of(1L, 2L), List.of(events.take(), events.take()));
-        } else {
-            client.subscribe(Shop.ORDERED, events::add).started().join();
-        }
+        assertThrows(
+                CompletionException.class,
+                client.subscribe(Shop.ORDERED, 3, events::add).end()::join);
+        client.subscribe(Shop.ORDERED, events::add).started().join();
         assertEquals(1, client.withIdempotencyKey("first").blocking().order("tea"));
-        assertEquals(3, client.blocking().order("ice"));
-        assertEquals(List.of(3L, -3L), List.of(events.take(), events.take()));
+        long id = client.blocking().order("ice");
+        assertTrue(id > 1_000_000_000);
+        assertEquals(List.of(id, -id), List.of(events.take(), events.take()));
         assertTrue(client.blocking().cancel(2));
     }
 
@@ -209,7 +209,7 @@ class MovedServiceTest {
             RaftServer.restoreBackup(backupOf(source), data);
             try (RaftServer server = start(data, target.isOnDisk())) {
                 server.saveBackup(again);
-                assertContinues(ServiceClient.of(Shop.class, server), true);
+                assertContinues(ServiceClient.of(Shop.class, server));
             }
             assertSameState(backupOf(source), again, false);
             assertEquals(List.of("expire 1", "expire 2"), timersIn(again));
@@ -230,7 +230,7 @@ class MovedServiceTest {
                 Path again = save(home.resolve("again-" + group), endpoints, group);
                 assertSameState(backupOf(source), again, false);
                 assertEquals(List.of("expire 1", "expire 2"), timersIn(again));
-                assertContinues(ServiceClient.of(Shop.class, client.group(group)), !source.hasHosts());
+                assertContinues(ServiceClient.of(Shop.class, client.group(group)));
             }
             Path other = backupOf(target.isOnDisk() ? Kind.MEMBERS_IN_MEMORY : Kind.MEMBERS_ON_DISK);
             snapshot("restore", other, "--group", GROUP, "--hosts=1", "--endpoints", endpoints, "--suspended")
@@ -281,12 +281,12 @@ class MovedServiceTest {
 
         try (RaftServer server = member(restoreFolders(backup, "disk", peer, "--tables=disk"), true, peer)
                 .start()) {
-            assertContinues(ServiceClient.of(Shop.class, server), true);
+            assertContinues(ServiceClient.of(Shop.class, server));
         }
         Path ofGroup = backupOf(Kind.HOSTS_ON_DISK);
         try (RaftServer server = member(restoreFolders(ofGroup, "memory", peer, "--tables=memory"), false, peer)
                 .start()) {
-            assertContinues(ServiceClient.of(Shop.class, server), true);
+            assertContinues(ServiceClient.of(Shop.class, server));
         }
     }
 

@@ -110,7 +110,11 @@ class OperatedServiceTest {
             assertEquals(
                     "remind 2",
                     hosts.operate("timers", "--pending").json().get("timer").asText());
-            assertEquals(List.of("3"), lines(hosts.operate("call", "lend", "di", "Dune", 2, "P1D")));
+            assertTrue(hosts.operate("call", "lend", "di", "Dune", 2, "P1D")
+                            .expect(0)
+                            .json()
+                            .asLong()
+                    > 2);
         }
     }
 

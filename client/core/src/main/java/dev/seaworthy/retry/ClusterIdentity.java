@@ -2,7 +2,7 @@ package dev.seaworthy.retry;
 
 /**
  * The cluster that a watch, a subscription or a lease belongs to: the first one that answers. A cluster that was
- * restored from a backup has another id, and gives out revisions, lease ids and locks again.
+ * restored from a backup has another id, and lacks the later revisions, leases and locks.
  */
 final class ClusterIdentity {
     /** 0 before the first answer. */

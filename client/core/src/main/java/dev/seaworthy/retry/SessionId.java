@@ -1,8 +1,8 @@
 package dev.seaworthy.retry;
 
 /**
- * Identifies a session. The number alone does not: a cluster that was restored from a backup gives out numbers again
- * that clients of the original cluster may still hold.
+ * Identifies a session. The number alone does not: another cluster at the same address may give out numbers that
+ * clients of the original cluster still hold.
  *
  * @param clusterId the cluster that has opened it
  * @param number its number in that cluster; at least 1

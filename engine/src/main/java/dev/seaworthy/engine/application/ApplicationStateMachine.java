@@ -90,6 +90,10 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
         effects = 0;
         StampedCommand stamped = StampedCommand.decode(bytes);
         stamp = stamped.stamp();
+        if (lastApplied() == 0 && Renumbering.isRestored(index)) {
+            // The backup had no application yet, so the log could not begin with a command for it.
+            restartEvents(index);
+        }
         ApplicationCommand command = ApplicationCommand.decode(stamped.command());
         if (command instanceof ApplicationCommand.Submit submit) {
             commandVersion = submit.version();
@@ -111,11 +115,17 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             enableOutcomes(index, enable);
         } else if (command instanceof ApplicationCommand.DiscardEvents discard) {
             view = view.withEvents(view.events().discardingBefore(discard.before()));
-        } else if (command instanceof ApplicationCommand.RestartEvents && inner instanceof InMemoryStateMachine) {
+        } else if (command instanceof ApplicationCommand.RestartEvents) {
+            restartEvents(index);
+        }
+        return NOTHING;
+    }
+
+    private void restartEvents(long index) {
+        if (inner instanceof InMemoryStateMachine) {
             view = view.withEvents(
                     EventLog.startingAt(Math.max(index, view.events().next())));
         }
-        return NOTHING;
     }
 
     private void upgrade(ApplicationCommand.Upgrade upgrade) {

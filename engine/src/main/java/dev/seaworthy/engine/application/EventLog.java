@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 
-/** The newest events of an application. They are numbered from 1, across all topics. Immutable. */
+/** The newest events of an application. They are numbered across all topics. Immutable. */
 public final class EventLog {
     /** @param payload must not be changed */
     public record Event(long sequence, String topic, byte[] payload) {

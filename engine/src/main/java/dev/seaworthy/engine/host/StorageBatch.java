@@ -18,11 +18,16 @@ import java.util.List;
 public record StorageBatch(long ioSeq, HardState hardState, long truncateFrom, LogStart start, List<LogEntry> entries) {
     /** The first batch of an empty log that is to start from a durable snapshot. */
     public static StorageBatch startingFrom(SnapshotMeta snapshot) {
+        return startingFrom(snapshot, List.of());
+    }
+
+    /** The same with entries that follow the snapshot, in its term. */
+    public static StorageBatch startingFrom(SnapshotMeta snapshot, List<LogEntry> entries) {
         return new StorageBatch(
                 1,
                 new HardState(snapshot.last().term(), null, 0, false),
                 1,
                 new LogStart(snapshot, snapshot.last()),
-                List.of());
+                entries);
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.node.formation;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.formation.Formation;
 import dev.seaworthy.engine.formation.FormationEffect;
+import dev.seaworthy.engine.formation.FounderIds;
 import dev.seaworthy.engine.formation.Obstacle;
 import dev.seaworthy.engine.formation.PeerReply;
 import dev.seaworthy.node.transport.FormationTransport;
@@ -46,7 +47,8 @@ public final class ClusterFormation {
         this.options = options;
         this.directory = directory;
         this.transport = transport;
-        formation = new Formation(options.members(), directory.read(), 1 + (new SecureRandom().nextLong() >>> 2));
+        long diskId = FounderIds.draw(System.currentTimeMillis(), new SecureRandom().nextLong());
+        formation = new Formation(options.members(), directory.read(), diskId);
     }
 
     /**

@@ -316,6 +316,9 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
      * members of a new cluster, and start them as usual: they form the cluster with the backup's state. Their number,
      * ids and addresses need not be the old ones. May be repeated after an interruption.
      *
+     * <p>Revisions, terms, event numbers and ids continue far above those of the old cluster. The history of the keys
+     * and the retained events are dropped, so watches and subscriptions from an old number fail.
+     *
      * <p>The backup of a typed service may also be that of a group, and may have had its tables in memory or on disk.
      * The first start converts it.
      *

@@ -3,9 +3,9 @@ package dev.seaworthy.sim.application;
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.EventLog.Event;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 
 /** All events of one group. Checks that subscribers get exactly those. Not thread safe. */
 public final class PublishedEvents {
@@ -13,24 +13,31 @@ public final class PublishedEvents {
     public static final String EVENTS = "Events";
 
     private final ViolationSink sink;
-    private final List<Event> published = new ArrayList<>();
+    private final TreeMap<Long, Event> published = new TreeMap<>();
+    private long next = 1;
 
     public PublishedEvents(ViolationSink sink) {
         this.sink = sink;
     }
 
     public void add(String topic, byte[] payload) {
-        published.add(new Event(next(), topic, payload));
+        published.put(next, new Event(next, topic, payload));
+        next++;
+    }
+
+    /** A restore continues at this sequence number, unless that was issued. No subscriber may cross the gap. */
+    public void restartAt(long sequence) {
+        next = Math.max(sequence, next);
     }
 
     /** The events from a sequence number on. */
     public List<Event> since(long from) {
-        return published.stream().filter(it -> it.sequence() >= from).toList();
+        return List.copyOf(published.tailMap(from).values());
     }
 
     /** The sequence number of the next event. */
     public long next() {
-        return published.size() + 1L;
+        return next;
     }
 
     /**
@@ -48,11 +55,11 @@ public final class PublishedEvents {
     }
 
     private void delivered(int client, String topic, long from, long to, List<Event> events) {
-        if (to < from || to > next()) {
-            report("WRONG_POSITION", client, "moves from event " + from + " to " + to + " of " + published.size());
+        if (to < from || to > next || published.subMap(from, to).size() != to - from) {
+            report("WRONG_POSITION", client, "moves from event " + from + " to " + to + " of " + (next - 1));
             return;
         }
-        List<Event> expected = published.subList((int) from - 1, (int) to - 1).stream()
+        List<Event> expected = published.subMap(from, to).values().stream()
                 .filter(it -> it.topic().equals(topic))
                 .toList();
         if (!sequences(expected).equals(sequences(events))) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -21,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -31,6 +33,9 @@ import java.util.stream.LongStream;
  */
 final class MemberDisaster {
     private static final long REVISION_BUMP = 100;
+
+    /** How far the wall clock is ahead of all numbers. The oracles have a record for each index and revision. */
+    private static final long CLOCK_LEAD = 2 * REVISION_BUMP;
 
     /** A frame of the old cluster, which the new one gets as if its sender had returned. */
     record Frame(int to, ByteBuffer bytes, long number) {
@@ -63,7 +68,7 @@ final class MemberDisaster {
         this.action = action;
         world = old.world;
         draws = world.draws(RandomStream.OPERATOR, action.id(), 0);
-        revisionBump = draws.percent(30) ? REVISION_BUMP : 0;
+        revisionBump = draws.oneOf(List.of(0L, REVISION_BUMP, FoundingState.KEEP_REVISIONS));
     }
 
     /** Strikes as soon as there is a copy to continue from, unless the faults have ended by then. */
@@ -108,7 +113,7 @@ final class MemberDisaster {
     void onBackup(MaintenanceRequest.Captured backup) {
         if (action.kind() == ActionKind.RESTORE && data == null && backup.last().index() > 0) {
             try {
-                data = FounderData.ofBackup(backup, revisionBump);
+                data = FounderData.ofBackup(backup);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -133,7 +138,7 @@ final class MemberDisaster {
         Optional<Path> database = Optional.ofNullable(old.served.databases())
                 .map(it -> it.filesOf(survivor.id).current());
         try {
-            data = FounderData.ofSurvivor(old.served, survivor.storage.readOffline(database), revisionBump);
+            data = FounderData.ofSurvivor(old.served, survivor.storage.readOffline(database));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -152,10 +157,11 @@ final class MemberDisaster {
                     " lack their new disk ids, so old members could take their places");
             return;
         }
+        long revision = renumber();
         old.close();
         MemberCluster cluster = new MemberCluster(old, this);
         world.setCluster(cluster);
-        install(cluster);
+        install(cluster, revision);
         cluster.start();
         for (Frame frame : old.recentFrames()) {
             world.after(draws.between(0, 2 * world.timeoutNanos()), () -> {
@@ -164,6 +170,29 @@ final class MemberDisaster {
                 }
             });
         }
+    }
+
+    /** Checks that no index or term can repeat. Returns the revision of the new cluster; 0 if it keeps the old ones. */
+    private long renumber() {
+        long index = Math.max(old.oracles.committedIndex(), log.size());
+        long term = Math.max(old.oracles.newestLedTerm(), data.last().term());
+        long revision = old.served.oracles().log().latest().store().revision();
+        long highest = Collections.max(List.of(
+                index,
+                term,
+                revision,
+                data.state().store().revision(),
+                old.served.oracles().events().history().next()));
+        long clock = highest + CLOCK_LEAD + data.state().store().view().leases().size();
+        data = data.found(new Renumbering(clock), revisionBump);
+        if (data.last().index() <= index || data.last().term() <= term) {
+            world.report(
+                    "Disaster",
+                    data.last().index() <= index ? "INDEX_REUSED" : "TERM_REUSED",
+                    "the new cluster continues after " + data.last(),
+                    ", but the lost one had index " + index + " and term " + term);
+        }
+        return revisionBump == FoundingState.KEEP_REVISIONS ? 0 : clock;
     }
 
     /** Every machine gets a new disk. */
@@ -176,10 +205,15 @@ final class MemberDisaster {
     }
 
     /** Informs the oracles of the new cluster, and writes the founders' disks. */
-    private void install(MemberCluster cluster) {
+    private void install(MemberCluster cluster, long revision) {
         InheritedLog inherited = new InheritedLog(cluster.served, data);
         log.forEach(entry -> inherited.add(entry, old.malformedCommands.contains(entry.payload())));
-        cluster.oracles.onInherited((int) founders.voters().get(0).nodeId(), inherited.finish(), inherited.digest());
+        cluster.oracles.onInherited(
+                (int) founders.voters().get(0).nodeId(), inherited.finish(revision), inherited.digest());
+        // The first command of any other state renumbers the events only at indexes that no simulated log reaches.
+        if (data.state().hasApplicationState()) {
+            cluster.served.oracles().events().continuesAfter(data.last().index());
+        }
         for (Member founder : founders.voters()) {
             int node = (int) founder.nodeId();
             cluster.oracles.ghost().roster().assign(node, founder);

@@ -466,6 +466,11 @@ public final class Oracles {
         return elections.elections();
     }
 
+    /** The highest term that has had a leader. */
+    public long newestLedTerm() {
+        return elections.newestLedTerm();
+    }
+
     /** The running leader of the newest term; 0 if there is none. */
     public int leader() {
         return elections.leader();

@@ -50,6 +50,13 @@ final class AuthReference {
         return copy;
     }
 
+    /** The state after a restore that has raised the store to this revision. */
+    AuthReference restoredAt(long storeRevision) {
+        AuthReference copy = copy();
+        copy.revision = enabled() ? Math.max(revision, storeRevision) : revision;
+        return copy;
+    }
+
     long revision() {
         return revision;
     }

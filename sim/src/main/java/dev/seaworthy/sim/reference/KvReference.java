@@ -82,7 +82,10 @@ public final class KvReference {
     /** Skips so many revisions, and compacts the history if there are any. */
     public void bumpRevision(long amount) {
         maps.addAll(Collections.nCopies((int) amount, maps.get((int) revision())));
-        compacted = amount == 0 ? compacted : revision();
+        if (amount > 0) {
+            compacted = revision();
+            auth = auth.restoredAt(revision());
+        }
     }
 
     /** Executes a command at this cluster time and returns the reply. */

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server;
 
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -19,23 +20,19 @@ import java.io.IOException;
  *
  * @param last the last entry that the state includes
  * @param database the files of a durable application
- * @param revisionBump what was added to the revision
  * @param isRestored whether it comes from a backup
  */
-public record FounderData(
-        CompositeStateMachine state, EntryId last, FileImage database, long revisionBump, boolean isRestored) {
+public record FounderData(CompositeStateMachine state, EntryId last, FileImage database, boolean isRestored) {
     /** Like the command, this does not have the code of the application. */
-    public static FounderData ofBackup(MaintenanceRequest.Captured backup, long revisionBump) throws IOException {
+    public static FounderData ofBackup(MaintenanceRequest.Captured backup) throws IOException {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         state.restore(new ByteArrayInputStream(Encodable.toBytes(backup.view()::writeTo)));
-        FoundingState.bumpRevision(state, revisionBump);
         FileImage database =
                 backup.checkpoint().map(it -> FileImage.read(it.directory())).orElse(FileImage.EMPTY);
-        return new FounderData(
-                state, FoundingState.restore(state, backup.last()), database, revisionBump, /* isRestored= */ true);
+        return new FounderData(state, backup.last(), database, /* isRestored= */ true);
     }
 
-    public static FounderData ofSurvivor(Environment world, IntactCopy copy, long revisionBump) throws IOException {
+    public static FounderData ofSurvivor(Environment world, IntactCopy copy) throws IOException {
         CompositeStateMachine state =
                 new ServedState(world, ApplicationSpec.NEWEST_VERSION, null, /* reports= */ false).machine;
         LogReplay replay = new LogReplay(copy, state, new Operator() {});
@@ -47,9 +44,15 @@ public record FounderData(
                         directory -> DurableCounter.open(world, ApplicationSpec.NEWEST_VERSION, directory, () -> false),
                         scratch,
                         world.spec().application().toLimits());
-        FoundingState.bumpRevision(state, revisionBump);
-        FoundingState.removeMembers(state);
         FileImage database = scratch == null ? FileImage.EMPTY : FileImage.read(scratch.current());
-        return new FounderData(state, last, database, revisionBump, /* isRestored= */ false);
+        return new FounderData(state, last, database, /* isRestored= */ false);
+    }
+
+    /** Changes the state as the command does. */
+    public FounderData found(Renumbering numbers, long revisionBump) {
+        EntryId start = isRestored
+                ? FoundingState.restore(state, last, numbers, revisionBump)
+                : FoundingState.recover(state, last, numbers, revisionBump);
+        return new FounderData(state, start, database, isRestored);
     }
 }

@@ -8,12 +8,12 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.server.access.AccessRules;
-import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,15 +74,26 @@ public final class InheritedLog {
         return expected.machine.store().view();
     }
 
-    /** Adds what the procedure must change, and compares its result. Returns the log of the new cluster. */
-    public List<LogEntry> finish() {
-        FoundingState.bumpRevision(expected.machine, data.revisionBump());
-        world.oracles().founded(entries.size(), timeNanos, data.revisionBump(), store());
+    /**
+     * Adds what the procedure must change, and compares its result. Returns the log of the new cluster.
+     *
+     * @param revision where the store must continue; 0 if it keeps its revisions
+     */
+    public List<LogEntry> finish(long revision) {
+        world.oracles().founded(entries.size(), timeNanos, 0, store());
         if (data.isRestored() && store().lease(Lease.STANDBY) != null) {
             store().leases().forEach(lease -> executeAsRoot(new LeaseCommand.Renew(List.of(lease.id()))));
             executeAsRoot(new LeaseCommand.Revoke(Lease.STANDBY));
         } else if (data.isRestored() && !store().hasLeases()) {
             executeAsRoot(new LeaseCommand.Enable());
+        }
+        while (entries.size() < data.last().index()) {
+            var _ = append(EntryKind.NOOP, new byte[0]);
+        }
+        if (revision > 0) {
+            long bump = revision - store().revision();
+            expected.machine.replaceStore(StoreBuilder.withBumpedRevision(store(), bump));
+            world.oracles().founded(entries.size(), timeNanos, bump, store());
         }
         compare("revision", it -> it.store().revision());
         compare("leases", it -> it.store().view().leases());

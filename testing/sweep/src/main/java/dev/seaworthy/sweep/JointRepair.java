@@ -98,6 +98,7 @@ final class JointRepair implements Trial {
                         ? List.of()
                         : others.stream().map(Layouts.homeOf(files)::resolve).toList(),
                 SweptMember.machine(isDurable),
+                SweptMember.NUMBERS,
                 0,
                 () -> 1L + ids.nextInt(1 << 30),
                 operator);

@@ -5,6 +5,7 @@ import static dev.seaworthy.sweep.Checks.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.BackupFiles;
@@ -151,6 +152,7 @@ final class MemberRepair implements Trial {
                     Layouts.dataOf(files),
                     List.of(),
                     SweptMember.machine(survivor.isDurable()),
+                    SweptMember.NUMBERS,
                     0,
                     () -> 1L + ids.nextInt(1 << 30),
                     operator);
@@ -174,7 +176,8 @@ final class MemberRepair implements Trial {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         Backup backup = Backup.read(file, state);
         Directories.delete(target);
-        new MemberData(SweptMember.IDENTITY, SweptMember.ALONE, FoundingState.restore(state, backup.last()), state)
+        EntryId last = FoundingState.restore(state, backup.last(), SweptMember.NUMBERS, 0);
+        new MemberData(SweptMember.IDENTITY, SweptMember.ALONE, last, state)
                 .writeTo(
                         target,
                         LogStoreKind.LEVELDB,

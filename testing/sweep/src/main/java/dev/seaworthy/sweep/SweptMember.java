@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -56,6 +57,7 @@ final class SweptMember implements AutoCloseable {
     static final char COMMANDS = 'c';
     static final StoreIdentity IDENTITY = new StoreIdentity(7, new Member(1, 10));
     static final Configuration ALONE = Configuration.ofVoters(List.of(IDENTITY.member()));
+    static final Renumbering NUMBERS = Renumbering.at(1_800_000_000_000L);
 
     /** Small, so that a few batches fill a file. */
     private static final LevelDbOptions LEVEL_DB = new LevelDbOptions(64 << 10, 4 << 10, 0);
@@ -122,7 +124,7 @@ final class SweptMember implements AutoCloseable {
 
     /** Makes a cluster of one from a stopped member. */
     static void recover(Path data, UserMachine machine, long revisionBump, Operator operator) throws IOException {
-        new MemberRecovery(data, List.of(), machine, revisionBump, () -> 5, operator).run(Optional.empty());
+        new MemberRecovery(data, List.of(), machine, NUMBERS, revisionBump, () -> 5, operator).run(Optional.empty());
     }
 
     static UserMachine machine(boolean isDurable) {

@@ -92,7 +92,13 @@ final class TableRepair implements Trial {
     @Override
     public void run(SimFileSystem files) throws IOException {
         MemberRecovery recovery = new MemberRecovery(
-                Layouts.dataOf(files), List.of(), TABLES, 0, () -> 1L + ids.nextInt(1 << 30), operator);
+                Layouts.dataOf(files),
+                List.of(),
+                TABLES,
+                SweptMember.NUMBERS,
+                0,
+                () -> 1L + ids.nextInt(1 << 30),
+                operator);
         assertEquals(Optional.empty(), operator.run(files, () -> recovery.run(Optional.empty())));
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
@@ -45,6 +46,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         super(evaluator, listener);
         this.basis = basis;
         growth = new GrowthLimit(basis.headroom());
+        control.idFloor = Renumbering.idFloorIn(basis.term());
         schemas = evaluator.dispatcher().schemas;
         checksTasks = definition.hasBackgroundTasks();
         offersSchema = !schemas.toStamp(basis.version()).isEmpty();

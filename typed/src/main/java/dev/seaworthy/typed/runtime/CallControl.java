@@ -30,6 +30,9 @@ class CallControl {
         }
     };
 
+    /** Every new id must be above this one, because a history that a restore has lost may have issued it. */
+    long idFloor;
+
     private final AtomicLong progress = new AtomicLong();
     private volatile boolean cancelled;
 

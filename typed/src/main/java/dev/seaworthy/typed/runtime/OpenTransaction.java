@@ -297,7 +297,13 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public long nextId(String sequence) {
-        return inCommand("nextId", () -> add(TableFormat.SEQUENCES, sequence, 1));
+        return inCommand("nextId", () -> {
+            long floor = guard.control.idFloor;
+            long skipped = floor == 0
+                    ? 0
+                    : floor - get(TableFormat.SEQUENCES, sequence).orElse(0L);
+            return add(TableFormat.SEQUENCES, sequence, Math.max(0, skipped) + 1);
+        });
     }
 
     long add(TableFormat<String, Long> counters, String name, long amount) {

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -34,20 +35,12 @@ import java.util.List;
  * whether the backup fits the application, before anything is replaced. The methods throw {@link IOException} if the
  * backup is invalid or does not fit, and pass on a state machine's unchecked exceptions.
  *
- * @param wallClockMicros the time since 1970. The restored log starts at this index, above every one that the group has
- *     used, also on lost replicas: indexes identify sessions, and applications use them as fencing tokens
+ * @param wallClockMicros the time since 1970. See {@link Renumbering}
  * @param acceptsDamagedDatabase if not, one is refused with a {@link RefusalException}
- * @param isNewGroup whether the group does not exist yet, so that it has no subscribers
  */
-public record BackupLoader(
-        ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase, boolean isNewGroup) {
+public record BackupLoader(ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase) {
     private static final int BATCH_BYTES = 1 << 20;
     private static final String ONLY_TYPED = "; only a typed service can change between the two";
-
-    /** For a group that may have run before. */
-    public BackupLoader(ApplicationLimits limits, long wallClockMicros, boolean acceptsDamagedDatabase) {
-        this(limits, wallClockMicros, acceptsDamagedDatabase, /* isNewGroup= */ false);
-    }
 
     /** Loads a backup into a new state machine in memory. */
     public ReplicaImage inMemory(InputStream backup, StateMachine machine) throws IOException {
@@ -86,7 +79,7 @@ public record BackupLoader(
 
     private ReplicaImage imageOf(GroupBackup head, ApplicationStateMachine application) throws IOException {
         EntryId start = startAfter(head, application.lastApplied());
-        LogEntry restart = firstCommand(head, start, application.sessions().timeNanos());
+        LogEntry restart = restartOfEvents(start, application.sessions().timeNanos());
         var _ = application.apply(restart.index(), restart.timeNanos(), restart.payload());
         return new ReplicaImage(
                 start, application.sessions().timeNanos(), application.snapshot(), ReplicaImage.DatabaseInstaller.NONE);
@@ -138,7 +131,7 @@ public record BackupLoader(
             SurvivingDatabase database = reader.database;
             database.repair();
             EntryId start = startAfter(head, database.lastCommand());
-            database.finish(List.of(firstCommand(head, start, database.timeNanos())));
+            database.finish(List.of(restartOfEvents(start, database.timeNanos())));
             byte[] state = DurableApplication.encodeSnapshot(database.lastCommand());
             return new ReplicaImage(start, database.timeNanos(), out -> out.write(state), installer);
         }
@@ -157,14 +150,6 @@ public record BackupLoader(
         }
     }
 
-    /** A service that moves from members into a new group keeps its events, as it would on other members. */
-    private LogEntry firstCommand(GroupBackup head, EntryId start, long timeNanos) {
-        byte[] nothing = new ApplicationCommand.FireTimers(0).encode();
-        return isNewGroup && head.nodeId() == 0
-                ? new LogEntry(start.index(), start.term(), EntryKind.COMMAND, timeNanos, nothing)
-                : restartOfEvents(start, timeNanos);
-    }
-
     /** The command that voids the positions of all earlier events. */
     public static LogEntry restartOfEvents(EntryId start, long timeNanos) {
         return new LogEntry(
@@ -180,9 +165,8 @@ public record BackupLoader(
         if (head.groupId() == GroupCatalog.GROUP_ID) {
             throw new IOException("it is a backup of the catalog");
         }
-        return new EntryId(
-                head.last().term() + 1,
-                Math.max(wallClockMicros, Math.max(head.last().index(), databaseIndex) + 1));
+        EntryId last = new EntryId(head.last().term(), Math.max(head.last().index(), databaseIndex));
+        return new Renumbering(wallClockMicros).after(last);
     }
 
     /** The size of a snapshot is unknown until it ends, so space for its database is reserved step by step. */

@@ -1,22 +1,32 @@
 package dev.seaworthy.server.recovery;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.KvCodec;
+import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreBuilder;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.compaction.NewClusterMarker;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Turns the state of a backup, or of a survivor, into the one with which a new cluster of members starts. */
 public final class FoundingState {
+    /** In place of a revision bump: nothing was written after this state, so the store keeps its history. */
+    public static final long KEEP_REVISIONS = -1;
+
     private FoundingState() {}
 
     /** Makes a snapshot durable. */
@@ -35,22 +45,32 @@ public final class FoundingState {
      * Prepares the state of a backup. If that was taken on {@link Standby}, the new cluster is not.
      *
      * @param last the last entry that the state includes
+     * @param revisionBump the least that is added to the revision, or {@link #KEEP_REVISIONS}
      * @return the last entry that it includes from now on
+     * @throws IllegalArgumentException if the revision would be too large
      */
-    public static EntryId restore(CompositeStateMachine state, EntryId last) {
+    public static EntryId restore(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
+        return recover(state, enableLeases(state, Standby.end(state, last)), numbers, revisionBump);
+    }
+
+    /** The same for the state of a survivor, which stays on standby. */
+    public static EntryId recover(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
         removeMembers(state);
-        return enableLeases(state, Standby.end(state, last));
+        if (revisionBump != KEEP_REVISIONS) {
+            state.replaceStore(renumbered(state.store().view(), numbers, revisionBump));
+        }
+        return numbers.after(last);
     }
 
     /**
-     * Raises the revision and compacts the history up to it, unless the amount is 0.
+     * A store above all lost revisions. Its history is compacted, so that watches with one of those end.
      *
      * @throws IllegalArgumentException if the revision would be too large
      */
-    public static void bumpRevision(CompositeStateMachine state, long amount) {
-        if (amount > 0) {
-            state.replaceStore(StoreBuilder.withBumpedRevision(state.store().view(), amount));
-        }
+    public static KvStateMachine renumbered(StoreView store, Renumbering numbers, long revisionBump) {
+        StoreBuilder.requireBumpable(store, revisionBump);
+        return StoreBuilder.withBumpedRevision(
+                store, numbers.after(store.revision() + revisionBump) - store.revision());
     }
 
     /** Removes the member records from a state with which another cluster starts. Keeps its default compaction. */
@@ -68,7 +88,7 @@ public final class FoundingState {
      * @param last the last entry that the state includes
      * @return the last entry that it includes from now on
      */
-    public static EntryId enableLeases(CompositeStateMachine state, EntryId last) {
+    private static EntryId enableLeases(CompositeStateMachine state, EntryId last) {
         if (state.store().view().hasLeases()) {
             return last;
         }
@@ -84,10 +104,15 @@ public final class FoundingState {
                 .toList());
     }
 
-    /** Saves the state as a founder's snapshot, and returns the first write to its empty log. */
+    /**
+     * Saves the state as a founder's snapshot, and returns the first write to its empty log. Only the application's own
+     * code can change its snapshot, so the log of every founder begins with the command that renumbers the events.
+     */
     public static StorageBatch save(
             CompositeStateMachine state, EntryId last, Configuration founders, SnapshotWriter snapshots) {
-        return StorageBatch.startingFrom(
-                snapshots.save(last, state.timeNanos(), last.index(), founders, state.snapshot()));
+        SnapshotMeta snapshot = snapshots.save(last, state.timeNanos(), last.index(), founders, state.snapshot());
+        byte[] restart = CompositeStateMachine.forApplication(new ApplicationCommand.RestartEvents().encode());
+        LogEntry first = new LogEntry(last.index() + 1, last.term(), EntryKind.COMMAND, snapshot.timeNanos(), restart);
+        return StorageBatch.startingFrom(snapshot, state.hasApplicationState() ? List.of(first) : List.of());
     }
 }

@@ -1,9 +1,11 @@
 package dev.seaworthy.service.backup;
 
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.formation.FormationState;
+import dev.seaworthy.engine.formation.FounderIds;
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -43,7 +45,7 @@ import java.util.function.Function;
  * cluster when they first start, as an empty one does, so each draws a new disk id. Only equal plans form one.
  *
  * @param digest identifies the content of the backup
- * @param revisionBump what is added to the revision; 0 for nothing
+ * @param revisionBump as for {@link FoundingState#restore}
  * @param members replace the initial members of the node's own settings
  * @param suspended whether a typed service starts with its timers and outboxes suspended
  */
@@ -51,6 +53,9 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
     private static final String BACKUP = "backup";
     private static final String PLAN = "plan.properties";
     private static final String PEER = "peer.";
+
+    /** Release 0.6.0 starts with another state from the same plan, so it must not be among the founders. */
+    private static final String RENUMBERED = "renumbered ";
 
     /** The members of the new cluster, as in {@link MemberList#of}. */
     public record Members(long self, SortedMap<Long, HostPort> peers, String token) {}
@@ -225,10 +230,10 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
             BiConsumer<Path, AuthState> afterFormat)
             throws IOException, InterruptedException {
         CompositeStateMachine state = content.state();
-        FoundingState.bumpRevision(state, revisionBump);
-        EntryId last = FoundingState.restore(state, content.last());
         try {
             ClusterFormation.run(options, (data, identity, initial) -> {
+                Renumbering numbers = Renumbering.at(FounderIds.epochMillisOf(initial));
+                EntryId last = FoundingState.restore(state, content.last(), numbers, revisionBump);
                 new MemberData(identity, initial, last, state)
                         .writeTo(data, logStore, content::createDatabaseAt, BackupProgress.NONE);
                 members.ifPresent(it -> new AddressFile(data).write(it.peers()));
@@ -249,7 +254,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         long listDigest = new Digest()
                 .add(list.digest())
                 .add(revisionBump)
-                .add((digest + conversion).getBytes(StandardCharsets.US_ASCII))
+                .add((RENUMBERED + digest + conversion).getBytes(StandardCharsets.US_ASCII))
                 .high();
         return new FormationOptions(
                 configured.data(),

@@ -1,6 +1,7 @@
 package dev.seaworthy.service.group;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.host.StateMachine;
@@ -98,9 +99,8 @@ public final class GroupRestorer {
         }
         BackupLoader loader = new BackupLoader(
                 ApplicationLimits.DEFAULT,
-                TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()),
-                acceptsDamagedDatabase,
-                /* isNewGroup= */ target.replacedVersion() == 0);
+                Renumbering.at(System.currentTimeMillis()).wallClockMicros(),
+                acceptsDamagedDatabase);
         HostBackups.Loader load = backup -> durable == null
                 ? files.loadInMemory(loader, backup, newStateMachine(groupId))
                 : durable.loadBackup(groupId, loader, backup);

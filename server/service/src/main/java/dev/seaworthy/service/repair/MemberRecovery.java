@@ -1,6 +1,8 @@
 package dev.seaworthy.service.repair;
 
+import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.Operator;
@@ -16,8 +18,10 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.files.SetAside;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
+import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,12 +35,18 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param others directories of other stopped members, which are only read
  * @param machine a new, empty state machine
- * @param revisionBump what is added to the revision; 0 for nothing
+ * @param revisionBump as for {@link FoundingState#restore}
  * @param newIds gives ids that no cluster or disk has had
  */
 @ApiStatus.Internal
 public record MemberRecovery(
-        Path data, List<Path> others, UserMachine machine, long revisionBump, LongSupplier newIds, Operator operator) {
+        Path data,
+        List<Path> others,
+        UserMachine machine,
+        Renumbering numbers,
+        long revisionBump,
+        LongSupplier newIds,
+        Operator operator) {
     /** A file that describes the cluster, and so has to change with it. */
     public interface ConfigFile {
         Path path();
@@ -66,7 +76,10 @@ public record MemberRecovery(
                 return Optional.empty();
             }
             finish(replacement, config);
-            var _ = MemberData.replay(data, state);
+            try (Salvage made = Salvage.ofStopped(data);
+                    InputStream in = made.ofMember().snapshot().orElseThrow().get()) {
+                var _ = state.restoreWithoutApplication(in);
+            }
         } else {
             try (StoppedMember old = new StoppedMember(data, others, operator)) {
                 StoreIdentity before = old.requireReplaceable();
@@ -140,19 +153,19 @@ public record MemberRecovery(
             throw new RefusalException(
                     "cannot create a cluster from " + data + ": it has no entries", new Remedy.UseOtherCopy());
         }
+        EntryId last;
         try {
-            FoundingState.bumpRevision(state, revisionBump);
+            last = FoundingState.recover(state, found.last(), numbers, revisionBump);
         } catch (IllegalArgumentException tooLarge) {
             throw new StoreException("--bump-revision: " + tooLarge.getMessage(), tooLarge);
         }
-        FoundingState.removeMembers(state);
         if (Files.exists(made)) {
             // That of an earlier call may be outdated, but an operator may have chosen the same name, too.
             operator.onWarning(made + " was in the way, and is now " + SetAside.move(made));
         }
         Configuration alone =
                 FoundingState.founders(List.of(old.requireReplaceable().member().nodeId()), newIds);
-        new MemberData(new StoreIdentity(newIds.getAsLong(), alone.voters().get(0)), alone, found.last(), state)
+        new MemberData(new StoreIdentity(newIds.getAsLong(), alone.voters().get(0)), alone, last, state)
                 .writeTo(
                         made,
                         DataDirectory.logStoreOf(data),

@@ -17,6 +17,7 @@ import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LogStoreKind;
@@ -82,12 +83,12 @@ class RestorePlanTest {
         Path backup = backupWithUsers();
         List<byte[]> states = new ArrayList<>();
         for (Path data : List.of(home.resolve("a"), home.resolve("b"))) {
-            RestorePlan.prepare(data, backup, 100, Optional.empty(), BackupProgress.NONE);
+            RestorePlan.prepare(data, backup, FoundingState.KEEP_REVISIONS, Optional.empty(), BackupProgress.NONE);
             start(data);
             CompositeStateMachine state = new CompositeStateMachine(records -> {});
             MemberData.replay(data, state);
             assertTrue(state.store().view().auth().enabled());
-            assertEquals(101, state.store().revision());
+            assertEquals(1, state.store().revision());
             assertFalse(RestorePlan.isIn(data));
             states.add(Encodable.toBytes(state.snapshot()::writeTo));
         }
@@ -95,6 +96,22 @@ class RestorePlanTest {
         assertNotEquals(
                 DataDirectory.identityOf(home.resolve("a")).member(),
                 DataDirectory.identityOf(home.resolve("b")).member());
+    }
+
+    @Test
+    void laterRestoreContinuesAboveTheRevisionsOfTheStoreAndOfItsUsers() throws Exception {
+        long earlier = 1_000_000_000;
+        for (Path data : List.of(home.resolve("a"), home.resolve("b"))) {
+            RestorePlan.prepare(data, backupWithUsers(), 0, Optional.empty(), BackupProgress.NONE);
+            start(data);
+
+            CompositeStateMachine state = new CompositeStateMachine(records -> {});
+            MemberData.replay(data, state);
+            assertTrue(state.store().revision() > earlier);
+            earlier = state.store().revision();
+            assertEquals(earlier, state.store().compactedRevision());
+            assertEquals(earlier, state.store().view().auth().revision());
+        }
     }
 
     @ParameterizedTest

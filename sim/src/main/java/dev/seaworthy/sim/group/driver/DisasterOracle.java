@@ -105,6 +105,9 @@ final class DisasterOracle {
                         Sentence.index(start.index()),
                         " again");
             }
+            if (start.term() <= group.oracles.newestLedTerm()) {
+                group.report(DISASTER, "TERM_REUSED", "a restore uses the term " + start.term() + " again");
+            }
             cluster.groupOf(id).inherit(log);
             if (files != null) {
                 cluster.host(id.member().nodeId())

@@ -6,8 +6,9 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.application.PublishedEvents;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Checks that subscribers see exactly the published events, and fail only if those are gone. Not thread safe. */
 public final class EventOracle {
@@ -17,8 +18,14 @@ public final class EventOracle {
     private final ClusterFacts cluster;
     private final PublishedEvents history;
 
-    /** The log entry of each published event. */
-    private final List<Long> indexes = new ArrayList<>();
+    /** By sequence number, the log entry since which the next event has that number. */
+    private final TreeMap<Long, Long> indexOfNext = new TreeMap<>(Map.of(1L, 0L));
+
+    /** A restore has dropped the events before this one. */
+    private long first = 1;
+
+    /** The highest sequence number that a lost cluster may have issued; 0 if none was lost. */
+    private long lostMax;
 
     EventOracle(ClusterFacts cluster) {
         this.cluster = cluster;
@@ -32,8 +39,22 @@ public final class EventOracle {
 
     /** The application has published an event. */
     public void published(long index, String topic, byte[] payload) {
-        indexes.add(index);
+        if (history.next() <= lostMax) {
+            cluster.report("Disaster", "EVENT_REUSED", "the lost cluster may have had an event " + history.next());
+        }
         history.add(topic, payload);
+        indexOfNext.put(history.next(), index);
+    }
+
+    /** This cluster continues from one that may have issued all numbers up to this one. */
+    public void continuesAfter(long sequence) {
+        lostMax = sequence;
+    }
+
+    void restarted(long index) {
+        history.restartAt(index);
+        first = history.next();
+        indexOfNext.putIfAbsent(first, index);
     }
 
     /** What subscribers have to get. */
@@ -53,7 +74,7 @@ public final class EventOracle {
                 && call.done().value() instanceof EventLog.Page page
                 && page.events().stream()
                         .anyMatch(it -> it.sequence() < history.next()
-                                && indexes.get((int) it.sequence() - 1) > cluster.appliedIndex(call.node))) {
+                                && indexOfNext.get(it.sequence() + 1) > cluster.appliedIndex(call.node))) {
             call.report(
                     AuthorizationOracle.AUTHORIZATION,
                     "AHEAD_OF_ROLES",
@@ -72,13 +93,14 @@ public final class EventOracle {
         ApplicationSpec limits = cluster.spec().application();
         List<Event> needed = history.since(from);
         long bytes = needed.stream().mapToLong(Event::footprint).sum();
-        return needed.size() <= 1 || needed.size() <= limits.eventsMax() && bytes <= limits.eventBytesMax();
+        return from >= first
+                && (needed.size() <= 1 || needed.size() <= limits.eventsMax() && bytes <= limits.eventBytesMax());
     }
 
     /** Whether the events from a sequence number on are discarded, or were still to come at this index. */
     boolean explains(Cause cause, long from, long index) {
         return cause == Cause.EVENTS_DISCARDED
                 ? !isRetained(from)
-                : from > indexes.stream().filter(it -> it <= index).count() + 1;
+                : indexOfNext.tailMap(from).values().stream().noneMatch(it -> it <= index);
     }
 }

@@ -187,6 +187,9 @@ public final class ServerOracles {
             versions.executed(entry.index(), command);
             if (command instanceof ApplicationCommand.Submit submit) {
                 application.executed(entry.index(), submit.sessionCommand(), result);
+            } else if (command instanceof ApplicationCommand.RestartEvents
+                    && cluster.spec().application() != null) {
+                events.restarted(entry.index());
             }
         } else if (state.tookEffect()) {
             retention.executed(state);
