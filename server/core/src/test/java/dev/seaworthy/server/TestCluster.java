@@ -10,6 +10,8 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.digest.DigestOptions;
+import dev.seaworthy.engine.evaluation.EvaluationLimits;
+import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
@@ -285,6 +287,7 @@ final class TestCluster {
                     throw new AssertionError("all members forward in frames");
                 }
             };
+            EvaluationPorts evaluation = EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT);
             core = new ServerCore(
                     new ServerOptions(
                             7,
@@ -296,7 +299,7 @@ final class TestCluster {
                             false,
                             compaction),
                     machine,
-                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this, () -> 0, null),
+                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this, () -> 0, evaluation),
                     DigestChecker.of(machine.digestSource(), digests));
             Limits limits = Limits.DEFAULT
                     .withTimeoutsNanos(100 * MILLI, 500 * MILLI, 1_000 * MILLI)
