@@ -123,6 +123,12 @@
         <!-- The JUnit tags that run, and those that do not. See the profiles ci and e2e. -->
         <test.groups/>
         <test.excludedGroups>slow,e2e</test.excludedGroups>
+
+        <!-- The tag of the tests that -Pci runs only with -Dfull. -->
+        <test.fullOnly>release</test.fullOnly>
+
+        <!-- Some tests fill budgets that are a share of the heap. Their modules limit it. -->
+        <test.heap/>
     </properties>
 
     <dependencyManagement>
@@ -433,7 +439,7 @@
                         <argLine>-Xshare:auto --enable-native-access=ALL-UNNAMED
                             -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
                             -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -Dseaworthy.fork=${surefire.forkNumber}
-                            ${test.compiler}</argLine>
+                            ${test.compiler} ${test.heap}</argLine>
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
@@ -443,6 +449,8 @@
                             <seaworthy.home>${maven.multiModuleProjectDirectory}</seaworthy.home>
                             <!-- Lincheck warns of every field of a lambda. Its failures are exceptions. -->
                             <lincheck.logLevel>OFF</lincheck.logLevel>
+                            <!-- As in the launcher: Netty would hash an empty password 10,000 times for each key. -->
+                            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
@@ -524,6 +532,7 @@
                         <includes>
                             <include>src/main/java/**/*.java</include>
                             <include>src/test/java/**/*.java</include>
+                            <include>build/test-sources/**/*.java</include>
                         </includes>
                         <palantirJavaFormat>
                             <version>2.103.0</version>
@@ -654,9 +663,86 @@
                 <test.forks>1.5C</test.forks>
                 <test.classCache>${project.build.directory}/class-cache</test.classCache>
                 <test.groups>slow,e2e</test.groups>
-                <!-- Minutes each, for code that rarely changes: .ci/run runs them for releases. -->
-                <test.excludedGroups>release</test.excludedGroups>
+                <test.excludedGroups>${test.fullOnly}</test.excludedGroups>
             </properties>
+        </profile>
+
+        <!-- -Dfull: all seeds, tries and combinations of the tests that run. See build/test-sources. -->
+        <profile>
+            <id>full-depth</id>
+            <activation>
+                <property>
+                    <name>full</name>
+                </property>
+            </activation>
+            <properties>
+                <test.fullOnly/>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <systemPropertyVariables>
+                                <seaworthy.depth.full>true</seaworthy.depth.full>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <id>default-depth</id>
+            <activation>
+                <property>
+                    <name>!full</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <systemPropertyVariables>
+                                <!-- Of every @SimulationTest. -->
+                                <seaworthy.seeds>4</seaworthy.seeds>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <profile>
+            <id>shared-test-sources</id>
+            <activation>
+                <file>
+                    <exists>src/test/java</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>build-helper-maven-plugin</artifactId>
+                        <version>3.9.1</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>add-test-source</goal>
+                                </goals>
+                                <configuration>
+                                    <sources>
+                                        <source>${maven.multiModuleProjectDirectory}/build/test-sources</source>
+                                    </sources>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
 
         <!-- -Pe2e: only the end-to-end tests. They start processes, browsers and Maven. -->

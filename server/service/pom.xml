@@ -16,6 +16,7 @@
         <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
         <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
         <module.name>dev.seaworthy.service</module.name>
+        <test.heap>-Xmx1g</test.heap>
     </properties>
 
     <dependencies>

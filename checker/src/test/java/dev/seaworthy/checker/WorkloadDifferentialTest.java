@@ -47,6 +47,7 @@ class WorkloadDifferentialTest {
     }
 
     @Tag("slow")
+    @Tag("release")
     @Property(tries = 6, seed = "8", shrinking = ShrinkingMode.OFF)
     void longBanksWithTimeoutsAreDecided(@ForAll long seed) {
         History history = WorkloadHistory.of("bank", seed, 5_000, 10, 3, 0);

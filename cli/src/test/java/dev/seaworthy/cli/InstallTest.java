@@ -200,7 +200,7 @@ class InstallTest {
 
     private Path packed(String name) throws Exception {
         Path packed = home.resolve(name + ".tar.gz");
-        run(0, "tar", "-czf", packed, "-C", home, name);
+        run(0, "tar", "-I", "gzip -1", "-cf", packed, "-C", home, name);
         return packed;
     }
 

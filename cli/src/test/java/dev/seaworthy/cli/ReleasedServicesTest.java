@@ -11,6 +11,7 @@ import dev.seaworthy.cli.ReleasedLedger.Source;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.client.Subscription;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
@@ -65,6 +66,7 @@ class ReleasedServicesTest {
 
     @ParameterizedTest
     @FieldSource("MEMBERS")
+    @DefaultCases({2, 3, 5, 6})
     void backupKeepsTheTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
         unpack(archive);
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));

@@ -10,6 +10,7 @@ import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.Subscription;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
@@ -75,6 +76,7 @@ class ReleasedStateMachinesTest {
         "0.4.0, 8, in-memory, upgrade",
         "0.4.0, 9, on-disk, migrate --to=segments"
     })
+    @DefaultCases({1, 4, 7})
     void hostKeepsItsCatalogAndGroups(String release, int format, String kind, String command) throws Exception {
         ReleasedDataTest.unzip(ReleasedDataTest.THIRD.resolveSibling(release).resolve("hosts.zip"), home);
         Shell.run(Stream.concat(Stream.of(("storage " + command).split(" ")), Stream.of(home + "/" + kind))

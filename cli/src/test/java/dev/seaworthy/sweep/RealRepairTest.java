@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.node.RecoverCommand;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.server.recovery.BackupLoader;
@@ -79,6 +80,7 @@ class RealRepairTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @DefaultCases({1, 2, 3})
     void backupOfADamagedHostHasWhatIsIntact(long seed) throws IOException {
         Random random = new Random(Digest.mix(seed));
         Path data = home.resolve("data");

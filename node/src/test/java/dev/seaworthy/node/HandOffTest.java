@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaService;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("JdkObsolete") // Racing threads append to the StringBuffers.
 @Tag("e2e")
 class HandOffTest {
-    private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", 100);
+    private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", Depth.of(10, 100));
 
     /** Runs each task on its own thread, and waits for all. */
     private static void race(Runnable... tasks) {

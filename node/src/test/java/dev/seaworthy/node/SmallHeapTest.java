@@ -3,6 +3,7 @@ package dev.seaworthy.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -28,6 +29,7 @@ class SmallHeapTest {
 
     @ParameterizedTest
     @EnumSource
+    @DefaultCases(1)
     void logLargerThanTheHeapIsReplayed(LogStoreKind logStore, @TempDir Path home) throws Exception {
         Path directory = home.resolve("data");
         RaftNode.format(directory, 1, SELF, Configuration.ofVoters(List.of(SELF)), logStore);

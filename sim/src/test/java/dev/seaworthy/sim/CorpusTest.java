@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** The form of the scenarios that reveal the bugs of the zoo. {@code ZooTest} runs each with and without its bug. */
+@Tag("slow")
 class CorpusTest {
     private static final Path CORPUS = Path.of(System.getProperty("seaworthy.home"), "sim/src/test/resources/corpus");
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that network and clock faults occur in a run, are counted, and break nothing. */
+@Tag("slow")
 class NetworkAndClockFaultsTest {
     private static final long MILLIS = 1_000_000;
     private static final long HEAL_NANOS = 5_500 * MILLIS;
@@ -42,7 +43,6 @@ class NetworkAndClockFaultsTest {
         assertMet("messages_clogged", at(1, FaultKind.CLOG, 2, 1_000, 700));
     }
 
-    @Tag("slow")
     @Test
     void aNarrowLinkDropsMessages() {
         long dropped = 0;
@@ -103,7 +103,6 @@ class NetworkAndClockFaultsTest {
         assertEquals(1, run.faults().get("kill"), "only a process that runs again can be killed");
     }
 
-    @Tag("slow")
     @Test
     void aClockLeapsUnderARunningProcess() {
         for (int id = 1; id <= 8; id++) {
@@ -113,7 +112,6 @@ class NetworkAndClockFaultsTest {
         assertTrue(says("has its clock jump forward"));
     }
 
-    @Tag("slow")
     @Test
     void clockJumpsOnlyWhileTheProcessIsDownIfLeasesAreEnabled() {
         leases = true;
@@ -130,7 +128,6 @@ class NetworkAndClockFaultsTest {
                 run(List.of(at(1, FaultKind.SUSPEND, 1, 1_500, 500))).faults().get("suspend"));
     }
 
-    @Tag("slow")
     @Test
     void aRebootedClockShowsMoreOrLessThanBefore() {
         leases = true;
@@ -167,7 +164,6 @@ class NetworkAndClockFaultsTest {
         assertEquals(1, run.faults().get("crash"));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"SYNC_STARTED", "SYNC_DONE", "LEASE_RENEWED"})
     void faultsAreTriggeredBySyncsAndLeases(TriggerEvent event) {

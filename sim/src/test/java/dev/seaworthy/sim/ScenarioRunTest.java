@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ScenarioJson;
@@ -27,12 +28,13 @@ class ScenarioRunTest {
     @Tag("slow")
     @Test
     void theSameScenarioGivesTheSameRunWhetherOrNotItIsWatched() {
-        SharedCampaign.traced().limit(21).forEach(watched -> {
+        SharedCampaign.traced().limit(Depth.of(7, 21)).forEach(watched -> {
             assertEquals(watched.result(), ScenarioRun.run(watched.scenario(), null));
             assertFalse(watched.events().isEmpty());
         });
     }
 
+    @Tag("slow")
     @Test
     void anotherSeedGivesAnotherRunOfTheSameScenario() {
         Scenario scenario = ScenarioGenerator.generate(3, 0);

@@ -12,6 +12,7 @@ public final class ChildJvm {
     public static ProcessBuilder of(Class<?> type, List<String> options, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(options);
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));

@@ -13,6 +13,7 @@ import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.WitnessChecker;
 import dev.seaworthy.checker.edn.EdnHistoryReader;
 import dev.seaworthy.checker.model.Models;
+import dev.seaworthy.depth.DefaultCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ class KnossosCheckerTest {
 
     @ParameterizedTest
     @EnumSource(KnossosAlgorithm.class)
+    @DefaultCases(1)
     void everyAlgorithmChecksPerKeyAndOurCheckerSuppliesTheProof(KnossosAlgorithm algorithm) throws IOException {
         History history = EdnHistoryReader.parse("text", TWO_KEYS);
         CheckResult result = checker(algorithm).check(history, Models.keyValue(), Budget.SMALL);
@@ -64,6 +66,7 @@ class KnossosCheckerTest {
         assertTrue(replayed.isLinearizable(), replayed::toString);
     }
 
+    @Tag("release")
     @Test
     void aBadKeyIsNamedWithTheOperationThatFitsNowhere() throws IOException {
         String stale = TWO_KEYS + """
@@ -85,6 +88,7 @@ class KnossosCheckerTest {
         return operations.stream().map(Operation::index).toList();
     }
 
+    @Tag("release")
     @Test
     void readOfNilDoesNotMatchEveryValue() throws IOException {
         CheckResult result = check(KnossosAlgorithm.COMPETITION, """
@@ -116,6 +120,7 @@ class KnossosCheckerTest {
         assertTrue(!left, "a JVM is left");
     }
 
+    @Tag("release")
     @Test
     void knossosFailureGivesUnknown() throws IOException {
         CheckResult failed =
@@ -182,6 +187,7 @@ class KnossosCheckerTest {
         assertTrue(missing.getMessage().lines().count() == 1, missing.getMessage());
     }
 
+    @Tag("release")
     @Test
     void aMissingDependencyOfKnossosIsNamed(@TempDir Path folder) throws IOException {
         Files.createDirectory(folder.resolve("knossos"));

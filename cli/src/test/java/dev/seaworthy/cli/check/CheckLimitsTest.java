@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.CommandContext;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -133,6 +134,7 @@ class CheckLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"auto", "search", "wing-gong-lowe"})
+    @DefaultCases(1)
     void verdictIsUnknownIfMemoryIsInsufficient(String checker) throws IOException, InterruptedException {
         assertUnknown(queue(300), checker);
         if (!checker.equals("auto")) {

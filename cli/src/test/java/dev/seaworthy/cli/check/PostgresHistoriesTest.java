@@ -11,6 +11,7 @@ import dev.seaworthy.checker.edn.EdnHistoryWriter;
 import dev.seaworthy.cli.Postgres;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.TestPorts;
+import dev.seaworthy.depth.DefaultCases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -98,6 +99,7 @@ class PostgresHistoriesTest {
         "serializable,    append, serializable,",
         "serializable,    w,      serializable,"
     })
+    @DefaultCases({1, 4, 5})
     void historyHasTheLevelOfItsTransactionsAndNotTheNext(String isolation, String write, String level, String next)
             throws Exception {
         Path file = home.resolve("history.edn");

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrantRequest;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @Tag("e2e")
 class EtcdComparisonTest {
-    private static final int REQUESTS = Integer.getInteger("seaworthy.etcd.requests", 2_000);
+    private static final int REQUESTS = Integer.getInteger("seaworthy.etcd.requests", Depth.of(500, 2_000));
     private static final long SEED = Long.getLong("seaworthy.etcd.seed", 1);
     private static final int LEASES = 3;
     private static final Pattern COUNT = Pattern.compile("count: (\\d+)");

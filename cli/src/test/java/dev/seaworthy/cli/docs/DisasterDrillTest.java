@@ -171,6 +171,7 @@ class DisasterDrillTest {
         assertEquals(List.of("2", "2"), addToBothGroups());
     }
 
+    @Tag("release")
     @Test
     void groupThatExceedsEveryHeapIsSavedAndRestored() throws Exception {
         for (int node : NODES) {

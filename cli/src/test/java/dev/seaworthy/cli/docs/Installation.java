@@ -3,6 +3,7 @@ package dev.seaworthy.cli.docs;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seaworthy.depth.Depth;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,8 @@ import java.util.Map;
 
 /**
  * What the reader of a tutorial has installed: the launcher with the jars and examples of this build, and a Maven that
- * finds its libraries. Only timeouts differ from a real installation, so that a busy machine does not fail a test.
+ * finds its libraries. Only timeouts differ from a real installation, so that a busy machine does not fail a test, and
+ * by default the number of seeds.
  *
  * @param home the value of {@code SEAWORTHY_HOME}
  * @param offline whether this build may not download anything
@@ -37,12 +39,14 @@ record Installation(Path home, boolean offline) {
         UserRepository.fill(root, repository, PomPart.version(root));
         script(
                 Files.createDirectory(home.resolve("bin")).resolve("mvn"),
-                "exec '%s/bin/mvn' -B -ntp -Dmaven.repo.local='%s' -Dmaven.repo.local.tail='%s' -DargLine=%s %s %s \"$@\""
+                "exec '%s/bin/mvn' -B -ntp -Dmaven.repo.local='%s' -Dmaven.repo.local.tail='%s' -DargLine=%s %s %s %s \"$@\""
                         .formatted(
                                 maven,
                                 repository,
                                 session[1],
                                 SHORT_LIVED,
+                                // The page about a service shows the failure of seed 9.
+                                Depth.IS_FULL ? "" : "-Dseaworthy.from=9 -Dseaworthy.seeds=1",
                                 offline ? "-o" : "",
                                 Files.exists(Path.of(session[2])) ? "-s '" + session[2] + "'" : ""));
 

@@ -2,6 +2,7 @@ package dev.seaworthy.cli.docs;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.sweep.SweepStep;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +72,10 @@ final class PageCommandRunner implements AutoCloseable {
             Map.entry("zoo --dir testing/zoo/missed --time 10m", "ZooTest"),
             Map.entry("zoo mutants --sample 240", "MutantRunnerTest"));
 
+    /** They take from ten seconds to a minute, so by default they are only parsed. */
+    private static final Set<String> ONLY_AT_FULL_DEPTH =
+            Set.of("sim --seeds 1..100", "sim --sweeps --seeds 1", "explore --elections 1 --late-syncs 1");
+
     private static final Set<String> LONG = Set.of("cluster", "torture", "doctor");
 
     /** What does not end with 0, and where the page says so. A sample may say so, too: {@link #expectedCode}. */
@@ -124,7 +129,7 @@ final class PageCommandRunner implements AutoCloseable {
         List<String> words = line.words().subList(1, line.words().size());
         String text = String.join(" ", words);
         String known = text.replace(folder + "/", "");
-        if (ELSEWHERE.containsKey(known)) {
+        if (ELSEWHERE.containsKey(known) || !Depth.IS_FULL && ONLY_AT_FULL_DEPTH.contains(known)) {
             parse(line, usable(words));
             return;
         }
@@ -329,6 +334,7 @@ final class PageCommandRunner implements AutoCloseable {
         TreeSet<String> all = new TreeSet<>(SHORTER.keySet());
         all.addAll(ELSEWHERE.keySet());
         all.addAll(ENDS.keySet());
+        all.addAll(ONLY_AT_FULL_DEPTH);
         return all;
     }
 

@@ -3,8 +3,10 @@ package dev.seaworthy.cli.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.CommandContext;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import picocli.CommandLine;
 class DeterminismTest {
     private static final String OTHER_JDK = "seaworthy.jdk.other";
 
+    @Tag("release")
     @Test
     void theDoctorFindsNothing() {
         List<String> command = new ArrayList<>(List.of("sim", "doctor", "--seeds", "1..2"));
@@ -42,6 +45,26 @@ class DeterminismTest {
         assertEquals(
                 hashes.get(0),
                 Shell.run("hash", "--seeds", "1..2").expect(0).out().strip());
+    }
+
+    @Test
+    void runsAreTheSameInAJvmThatDiffersInManyWays() {
+        Path home = Path.of(System.getProperty("java.home"));
+        String flags = "-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseCompressedOops -Xshare:off"
+                + " -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -Duser.language=tr -Duser.country=TR"
+                + " -Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1";
+        List<JvmConfiguration> other = List.of(new JvmConfiguration("other", home, List.of(flags.split(" "))));
+        StringWriter out = new StringWriter();
+
+        int code = new CommandLine(
+                        new DoctorCommand(Shell.surroundings(new RaftSimulator(), () -> 0), Main.class, _ -> other))
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(out, true))
+                .execute("--seeds", "1..2");
+
+        assertEquals(0, code, out::toString);
+        String here = Shell.run("hash", "--seeds", "1..2").expect(0).out().strip();
+        assertTrue(out.toString().contains("  " + here + "  other"), out::toString);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
@@ -114,6 +115,7 @@ class BlockedCodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"query", "commit"})
+    @DefaultCases(2)
     void blockedDatabasesDelayNoOtherGroup(String method) throws Exception {
         try (var cluster = EmbeddedGroupCluster.start(
                         home,

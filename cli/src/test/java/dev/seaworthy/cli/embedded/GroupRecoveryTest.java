@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.ConnectOptions;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.service.repair.GroupBackups;
@@ -74,6 +75,7 @@ class GroupRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void backupReplacesAGroupOnlyIfItIsAskedForIntactAndOfTheSameKind(boolean durable) throws Exception {
         start("other", 1, !durable);
         createWithOneCommand(7, 1L);
@@ -113,6 +115,7 @@ class GroupRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(1)
     void restartedSurvivorsKeepTheirLogsAndLostHostsCannotReturn(boolean durable) throws Exception {
         start("own", 4, durable);
         createWithOneCommand(7, 1L, 3L);
@@ -374,6 +377,7 @@ class GroupRecoveryTest {
     /** With enough tables, LevelDB begins a compaction as soon as it is opened. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @DefaultCases(2)
     void startRebuildsALogWithADamagedTable(int restarts) throws Exception {
         startWithSingleDatabase(false);
         createWithOneCommand(7, 1L);
@@ -410,6 +414,7 @@ class GroupRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(1)
     void stateOfAReplicaThatHasLostItsLogCanBeRestored(boolean durable) throws Exception {
         startWithSingleDatabase(durable);
         createWithOneCommand(7, 1L);

@@ -12,6 +12,7 @@ import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
@@ -93,6 +94,7 @@ class OneGroupOrManyTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void subscriptionOutlastsMovesAndRestartsButNotARestoreOrADeletion(boolean onDisk) throws Exception {
         try (GroupCluster cluster = new GroupCluster(home, 2, (id, host) -> {
             if (onDisk) {

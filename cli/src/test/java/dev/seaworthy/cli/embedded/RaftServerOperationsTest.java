@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.service.EmbeddedCluster;
@@ -104,6 +105,7 @@ class RaftServerOperationsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void backupStartsANewClusterWithOrWithoutAQuorum(boolean degradedAndOnDisk) throws Exception {
         BiConsumer<Long, RaftServerBuilder> configure = degradedAndOnDisk
                 ? (id, server) ->

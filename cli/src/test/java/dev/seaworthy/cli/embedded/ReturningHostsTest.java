@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.depth.DefaultCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ class ReturningHostsTest {
     /** A host opens a database when it loads the backup, which is after the save and before the restore. */
     @ParameterizedTest
     @CsvSource({"--group 7, 2", "--all-groups, 1"})
+    @DefaultCases(1)
     void groupThatRegainsItsQuorumDuringARecoveryKeepsItsWrites(String groups, int code) throws Exception {
         AtomicBoolean armed = new AtomicBoolean();
         cluster = new GroupCluster(

@@ -82,6 +82,7 @@ class MutantRunnerTest {
                 table::toString);
     }
 
+    @Tag("release")
     @Test
     void everyMutantOfTheProjectCompilesAndEveryEquivalentOneExists() throws Exception {
         List<Mutant> all = MutantBuild.draw(HOME, "", Integer.MAX_VALUE, 1);

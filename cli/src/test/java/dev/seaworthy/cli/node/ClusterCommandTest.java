@@ -43,6 +43,7 @@ class ClusterCommandTest {
         assertTrue(again.err().contains("needs a new cluster"), again::err);
     }
 
+    @Tag("release")
     @Test
     void interruptedDemonstrationIsNoSuccess() throws Exception {
         Path output = home.resolve("output");

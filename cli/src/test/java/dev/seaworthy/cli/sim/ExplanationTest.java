@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.shrink.ShrinkResult;
@@ -88,6 +89,7 @@ class ExplanationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"144", "480"})
+    @DefaultCases(2)
     void violationHasOneNumberInTerminalTraceReportAndDebugger(String bug) throws IOException {
         Path page = folder.resolve("report.html");
         List<String> numbers = Pattern.compile("(?m)^ *(\\d+) +[\\d.]+ +oracle ")

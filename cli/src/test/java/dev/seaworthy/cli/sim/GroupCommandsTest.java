@@ -35,6 +35,7 @@ class GroupCommandsTest {
         assertTrue(Shell.run("scenario", "19").expect(0).json().has("hosts"));
     }
 
+    @Tag("slow")
     @Test
     void replayPrintsTheTimelineOfEveryGroup() {
         String out = Shell.run("replay", "--groups", "1", "--trace").expect(0).out();

@@ -22,6 +22,7 @@ class ReplayCommandTest {
     @TempDir
     private Path folder;
 
+    @Tag("slow")
     @Test
     void runIsTheSameOnRealDirectories() {
         String simulated = Shell.run("replay", "11").expect(0).out();
@@ -36,6 +37,7 @@ class ReplayCommandTest {
         assertTrue(real.contains("  storage ") && real.contains(" LevelDB"), real);
     }
 
+    @Tag("slow")
     @Test
     void theSameSeedHasTheSameHashAndTraceEveryTime() {
         String first = Shell.run("replay", "7", "--trace").expect(0).out();
@@ -48,6 +50,7 @@ class ReplayCommandTest {
                 hash, Shell.run("replay", "8", "--json").json().get("hash").asText());
     }
 
+    @Tag("slow")
     @Test
     void aSavedScenarioIsTheSameRunAsItsSeed() throws IOException {
         Path file = folder.resolve("scenario.json");

@@ -32,6 +32,7 @@ class ShrinkCommandTest {
     private Path folder;
 
     /** The canary: were this not to fail, the corpus would prove nothing. */
+    @Tag("release")
     @Test
     void aScenarioOfTheCorpusFailsWithItsBugAndShrinksNoFurtherOnAnyNumberOfThreads() throws Exception {
         String name = "032-wiped-node-votes-under-its-old-name";

@@ -234,6 +234,7 @@ class SimCommandTest {
         assertBadUsage("Unmatched argument", "sim", "1..10");
     }
 
+    @Tag("slow")
     @Test
     void theRealSimulatorRunsCleanly() {
         JsonNode json = Shell.run("sim", "--seeds", "1..5", "--json").expect(0).json();

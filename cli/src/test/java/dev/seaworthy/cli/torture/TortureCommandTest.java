@@ -54,6 +54,7 @@ class TortureCommandTest {
         assertFalse(Files.readString(Path.of("/proc/self/mounts")).contains(home.toString()));
     }
 
+    @Tag("release")
     @Test
     void clusterThatNeedsAllItsNodesFails() throws Exception {
         String arguments = "torture --nodes 3 --time 10s --faults kill --seed 3 --workloads none"

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.typed.ServiceProcesses.Code;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
@@ -85,6 +86,7 @@ class CorrectedServiceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBER_IN_MEMORY", "MEMBER_ON_DISK"})
+    @DefaultCases(2)
     void bugCorrectionAndKillChangeNoRow(ServiceProcess.Kind kind, @TempDir Path home) throws Exception {
         try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {
             cluster.form(Code.current(Faulty.class));

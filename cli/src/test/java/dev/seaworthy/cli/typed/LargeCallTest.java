@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.cli.typed.Scripts.Calls;
 import dev.seaworthy.cli.typed.Scripts.Script;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Transaction;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ class LargeCallTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_IN_MEMORY", "HOSTS_ON_DISK"})
+    @DefaultCases(1)
     void callWritesSixtyMebibytesOnceAlthoughItsLeaderStops(Kind kind) throws Exception {
         Scripts scripts = new Scripts();
         try (Deployment cluster = new Deployment(kind, home, 3, scripts.service)) {
@@ -69,6 +71,7 @@ class LargeCallTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC"})
+    @DefaultCases(1)
     void callThatHoldsMoreThanTheHeapFailsAlone(String collector) throws Exception {
         ChildJvm.assertSucceeds(getClass(), home, "-Xmx" + HEAP_MEBIBYTES + "m", collector, "-XX:TieredStopAtLevel=1");
     }

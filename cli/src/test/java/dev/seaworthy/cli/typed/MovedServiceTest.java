@@ -13,6 +13,7 @@ import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.cli.service.StoredService;
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.durable.DurableLimits;
@@ -202,6 +203,7 @@ class MovedServiceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_IN_MEMORY", "MEMBERS_ON_DISK"})
+    @DefaultCases(1)
     void memberStartsFromEveryKindOfBackup(Kind target) throws Exception {
         for (Kind source : Kind.values()) {
             Path data = home.resolve("from-" + source);
@@ -219,6 +221,7 @@ class MovedServiceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HOSTS_IN_MEMORY", "HOSTS_ON_DISK"})
+    @DefaultCases(2)
     void hostsTakeEveryKindOfBackup(Kind target) throws Exception {
         try (EmbeddedGroupCluster hosts = startHosts(target);
                 GroupClient client = new GroupClient(hosts.connectOptions().withTimeout(Duration.ofMinutes(1)))) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.typed.Deployment.Kind;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.typed.Relay;
 import dev.seaworthy.typed.TableAccess;
 import java.nio.file.Path;
@@ -120,6 +121,7 @@ class OperatedServiceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_IN_MEMORY", "HOSTS_ON_DISK"})
+    @DefaultCases(1)
     void suspendedServiceFiresNoTimerAndListsNoMessageAcrossARestart(Kind kind) throws Exception {
         try (Deployment cluster = new Deployment(kind, home, 1, Library.Rules.OPEN)) {
             cluster.operate("suspend").expect(0);

@@ -12,6 +12,7 @@ import dev.seaworthy.cli.typed.Payments.Receipt;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.junit.typed.ServiceTest;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;
@@ -124,6 +125,7 @@ class OutboxTest {
     @Tag("e2e")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void messagesArriveInOrderDespiteFailuresAndNewLeaders(boolean onDisk, @TempDir Path home) throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         Relay relay = Relay.of(MailRules.SERVICE).to(Mails.MAILS, (id, number) -> {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.cli.typed.Scripts.Calls;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.RaftServer;
@@ -104,6 +105,7 @@ class OutcomeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_IN_MEMORY", "HOSTS_ON_DISK"})
+    @DefaultCases(2)
     void correctionWithoutAVersionChangesNoAcknowledgedRow(Kind kind) throws Exception {
         try (Deployment cluster = new Deployment(kind, home, 3, SeatRules.service(false))) {
             ServiceClient<Seats> client = cluster.client(Seats.class);
@@ -180,6 +182,7 @@ class OutcomeTest {
 
     @ParameterizedTest
     @EnumSource
+    @DefaultCases({2, 3})
     void everyCallSeesItsPredecessorAcrossTransfersAndRestarts(Kind kind) throws Exception {
         // Row 0 is the newest link. Each link is its predecessor's UUID, a clock, and its own UUID.
         String link = scripts.add(tx -> {

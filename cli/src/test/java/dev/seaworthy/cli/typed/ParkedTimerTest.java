@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.cli.typed.Scripts.Calls;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.typed.ParkedTimer;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.ServiceClient;
@@ -31,6 +32,7 @@ class ParkedTimerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_ON_DISK", "HOSTS_IN_MEMORY"})
+    @DefaultCases(1)
     void failedTimersStayParkedUntilTheyAreRetriedOrReplaced(Kind kind, @TempDir Path home) throws Exception {
         String throwing = scripts.add(tx -> Scripts.append(tx, "lost") + Long.parseLong("x"));
         String rejecting = scripts.add(tx -> {

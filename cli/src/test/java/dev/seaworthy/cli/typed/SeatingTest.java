@@ -3,6 +3,7 @@ package dev.seaworthy.cli.typed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.junit.SimulationTest;
 import dev.seaworthy.junit.Trial;
 import dev.seaworthy.junit.typed.ServiceSimulation;
@@ -92,6 +93,7 @@ class SeatingTest {
     @Timeout(300)
     @ParameterizedTest
     @EnumSource(names = {"MEMBER_IN_MEMORY", "HOST_ON_DISK"})
+    @DefaultCases(2)
     void indexAndKeysSurviveAKillOfAllProcesses(ServiceProcess.Kind kind, @TempDir Path home) throws Exception {
         ServiceProcesses.Code indexed = ServiceProcesses.Code.current(Seating.Rules.class);
         try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {

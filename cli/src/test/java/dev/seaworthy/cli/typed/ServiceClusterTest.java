@@ -9,6 +9,7 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.service.EmbeddedCluster;
@@ -129,6 +130,7 @@ class ServiceClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void compatibleCodeUpgradesAndOtherCodeDoesNotStart(boolean onDisk) throws Exception {
         try (EmbeddedCluster cluster = start(onDisk)) {
             services = id -> NewNotes.Rules.SERVICE;
@@ -167,6 +169,7 @@ class ServiceClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(1)
     void replicasWithDifferentRulesStoreTheRowsOfTheLeader(boolean onDisk) throws Exception {
         services = id -> Service.of(Author.class, tx -> new AuthorRules(tx, id));
         try (EmbeddedCluster cluster = start(onDisk)) {

@@ -8,6 +8,7 @@ import dev.seaworthy.cli.ReleasedDataTest;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.service.StoredService;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.storage.Directories;
@@ -80,6 +81,7 @@ class StoredServiceTest {
 
     @ParameterizedTest
     @EnumSource(Deployment.Kind.class)
+    @DefaultCases({1, 4})
     void backupsAndDirectoriesHaveTheSameRows(Deployment.Kind kind) throws Exception {
         OptionalLong group = kind.hasHosts() ? OptionalLong.of(1) : OptionalLong.empty();
         String ofGroup = kind.hasHosts() ? "--group=1" : "--json";

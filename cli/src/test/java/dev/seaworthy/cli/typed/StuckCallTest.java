@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.cli.typed.Scripts.Calls;
 import dev.seaworthy.cli.typed.Scripts.Script;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
@@ -79,6 +80,7 @@ class StuckCallTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_ON_DISK", "HOSTS_IN_MEMORY"})
+    @DefaultCases(1)
     void callsThatSleepOrLoopTimeOutButAScanThatMakesProgressDoesNot(Kind kind) throws Exception {
         Script sleeping = tx -> {
             Thread.sleep(Long.MAX_VALUE);
@@ -209,6 +211,7 @@ class StuckCallTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HOSTS_IN_MEMORY", "HOSTS_ON_DISK"})
+    @DefaultCases(2)
     void stuckGroupsDoNotDelayAnother(Kind kind) throws Exception {
         // More than the threads that a host begins with.
         int groups = Math.max(4, Runtime.getRuntime().availableProcessors()) + 1;
@@ -230,6 +233,7 @@ class StuckCallTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMBERS_IN_MEMORY", "MEMBERS_ON_DISK", "HOSTS_ON_DISK"})
+    @DefaultCases({1, 3})
     void serverClosesAndStartsAgainWhileItsCallsAreStuck(Kind kind) throws Exception {
         try (Deployment cluster = start(kind, 1, Duration.ofDays(1))) {
             ServiceClient<Calls> client = cluster.client(Calls.class);

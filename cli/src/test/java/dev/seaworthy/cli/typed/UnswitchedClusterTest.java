@@ -4,6 +4,7 @@ import static dev.seaworthy.cli.typed.Deployment.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
@@ -147,6 +148,7 @@ class UnswitchedClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(1)
     void memberWhoseNewVersionBehavesDifferentlyHaltsWhileTheOthersAgree(boolean onDisk) throws Exception {
         try (EmbeddedCluster cluster = startWithOnePoint(onDisk, 3)) {
             // Without a snapshot, a member in memory would already differ in its replay.
@@ -166,6 +168,7 @@ class UnswitchedClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void queryIsLimitedOnlyByItsCaller(boolean onDisk) throws Exception {
         service = service.withCallTimeout(Duration.ofMillis(100));
         try (EmbeddedCluster cluster = startWithOnePoint(onDisk, 1)) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.CommandContext;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
@@ -61,6 +62,7 @@ class ZooReplayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {BUG, "leader-never-quiet"})
+    @DefaultCases(1)
     void staleRecordingFailsUntilItIsRecordedAgain(String bug) throws IOException {
         Path file = copy(bug);
         Files.writeString(file, Files.readString(file).replaceFirst("\"culprit\": ?\"", "$0other "));
@@ -91,6 +93,7 @@ class ZooReplayTest {
         assertTrue(zoo().expect(0).out().contains("1 of 1 bug replayed."));
     }
 
+    @Tag("release")
     @Test
     void recordingRunsPastTheCauseOfTheExpectedHarm() throws IOException {
         Path file = copy("read-without-quorum");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.AllTries;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.session.SessionReply.Status;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ class SessionPropertyTest {
 
     @Property(edgeCases = EdgeCasesMode.NONE)
     @StatisticsReport(label = "runs that saw", value = StatisticsReport.StatisticsReportMode.OFF)
+    @AllTries
     void sessionsAndTheirSnapshotsMatchTheModel(
             @ForAll("limits") SessionLimits limits, @ForAll("traffic") List<Move> traffic) {
         SessionModel model = new SessionModel(limits);

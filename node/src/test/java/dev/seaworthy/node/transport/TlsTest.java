@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
@@ -120,6 +121,7 @@ class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "RSASSA-PSS", "Ed25519"})
+    @DefaultCases({1, 3})
     void keysOfEveryKindThatTlsKnowsAreUsed(String algorithm) throws Exception {
         TlsFiles files = new Certificates(home).certificateOfKind("other", algorithm);
         NettyTransport two = transport(TWO, TransportSecurity.tls(files));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.etcd.KVGrpc;
@@ -81,6 +82,7 @@ class BackupTest {
     @ParameterizedTest
     // The last client is one of release 0.2.0, which sets no user agent.
     @CsvSource({"tool, true, true", "tool, false, false", ", false, true"})
+    @DefaultCases({1, 3})
     void savedBackupIsVerifiedAndRestoresANewCluster(String userAgent, boolean asksForNative, boolean nativeFormat)
             throws Exception {
         Path file = home.resolve("backup");

@@ -51,6 +51,7 @@ class FewFilesTest {
                         "ulimit -n " + FILES_MAX + " && exec \"$@\"",
                         "sh",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         Alone.class.getName(),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.service.grpc.GrpcServices;
 import io.netty.bootstrap.Bootstrap;
@@ -220,6 +221,7 @@ class Http2Test {
 
     @ParameterizedTest
     @ValueSource(strings = {"KV/Put", "Watch/Watch"})
+    @DefaultCases(1)
     void incompleteGrpcRequestsOfAConnectionAreBoundedAndFreed(String method) throws Exception {
         // A message of 0x180001 bytes, without the last one.
         String incomplete = "\0\0\030\0\001" + "x".repeat(0x180000);

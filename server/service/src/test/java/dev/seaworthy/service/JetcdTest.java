@@ -30,12 +30,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys, members and backups through jetcd, an independent etcd client, with three members. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class JetcdTest {
     @TempDir
     static Path home;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Watches through jetcd, an independent etcd client, with three members. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SuppressWarnings("try") // a watch works by being open
+@Tag("slow")
 class JetcdWatchTest {
     @TempDir
     static Path home;
@@ -166,7 +167,6 @@ class JetcdWatchTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void watchResumesAfterARestartOfItsMember() throws Exception {
         long first = put("resumed", "1");

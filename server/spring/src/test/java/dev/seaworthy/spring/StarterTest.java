@@ -48,6 +48,7 @@ import org.springframework.core.ResolvableType;
 
 /** Applications on the oldest supported Boot, without a web server. The example has one, and also runs on Boot 4. */
 @Timeout(120)
+@Tag("slow")
 class StarterTest {
     private static final String PROBES = "--management.endpoint.health.probes.enabled=true";
 
@@ -139,7 +140,6 @@ class StarterTest {
         assertFalse(server.checkReadiness().isEmpty());
     }
 
-    @Tag("slow")
     @Test
     void tablesOnDiskSurviveARestartAlsoWithLazyBeans() throws Exception {
         String[] settings = member("tables=disk", "log-store=segments", "client-address=127.0.0.1:0");
@@ -159,7 +159,6 @@ class StarterTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void haltFailsTheProbes() throws Exception {
         try (var app = run(List.of(ClinicApplication.class, FailingDisk.class), PROBES)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.scenario.Portfolio;
@@ -35,9 +36,11 @@ class CampaignTest {
     @Tag("slow")
     @Test
     void theNumberOfThreadsChangesNothingButTime() throws InterruptedException {
-        CampaignResult alone = run(new CampaignPlan(7, 3_000, Portfolio.DEFAULT, 1, CampaignPlan.NO_END));
+        CampaignResult alone =
+                run(new CampaignPlan(7, Depth.of(300, 3_000), Portfolio.DEFAULT, 1, CampaignPlan.NO_END));
         for (int jobs : new int[] {2, 5}) {
-            CampaignResult together = run(new CampaignPlan(7, 3_000, Portfolio.DEFAULT, jobs, CampaignPlan.NO_END));
+            CampaignResult together =
+                    run(new CampaignPlan(7, Depth.of(300, 3_000), Portfolio.DEFAULT, jobs, CampaignPlan.NO_END));
             assertEquals(alone.totals(), together.totals());
             assertEquals(alone.violations(), together.violations());
             assertEquals(alone.findings(), together.findings());

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -24,7 +25,7 @@ class SteeredSimulatorTest {
     void aSteeredRunIsRepeatedFromItsSeedAndRecipeAlone() {
         SteeredSimulator steering = new SteeredSimulator();
         Simulator plain = new RaftSimulator();
-        for (long seed = 1; seed <= 12; seed++) {
+        for (long seed = 1; seed <= Depth.of(3, 12); seed++) {
             RunResult steered = steering.run(steering.scenario(seed, Portfolio.DEFAULT), null);
             Portfolio named = new Portfolio(
                     0, null, Hazards.ALL, Recipe.parse(steering.recipe(seed).toString()));
@@ -69,7 +70,7 @@ class SteeredSimulatorTest {
 
     private static int states(Portfolio portfolio) {
         TreeSet<Long> states = new TreeSet<>();
-        for (long seed = 1; seed <= 8; seed++) {
+        for (long seed = 1; seed <= Depth.of(3, 8); seed++) {
             new ScenarioRun(ScenarioGenerator.generate(seed, portfolio), new StoreSubject(), null)
                     .runReaching(states::add);
         }
@@ -80,7 +81,7 @@ class SteeredSimulatorTest {
     @Test
     void everyRecipeGivesAScenarioWithinItsHazards() {
         Hazards hazards = Hazards.of(List.of(), List.of("disk"));
-        for (long seed = 1; seed <= 3_000; seed++) {
+        for (long seed = 1; seed <= Depth.of(500, 3_000); seed++) {
             Recipe recipe = Recipe.draw(-seed).vary(seed);
             Scenario scenario = ScenarioGenerator.generate(seed, new Portfolio(0, null, hazards, recipe));
 

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class PackedBackingStoreTest {
     @Test
     void aSeedIsTheSameRunOnPacks() {
-        for (long seed = 4; seed <= 48; seed += 4) {
+        for (long seed = 4; seed <= Depth.of(12, 48); seed += 4) {
             Scenario scenario = new RaftSimulator().scenario(seed, 0);
             assertEquals(
                     ScenarioRun.runOn(BackingStoreFactory.NONE, scenario, null),

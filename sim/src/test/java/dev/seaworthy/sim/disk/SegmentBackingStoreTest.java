@@ -3,6 +3,7 @@ package dev.seaworthy.sim.disk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.campaign.RaftSimulator;
@@ -25,7 +26,7 @@ class SegmentBackingStoreTest {
     @Tag("slow")
     @Test
     void aSeedIsTheSameRunOnSegments() {
-        for (long seed = 1; seed <= Long.getLong("seaworthy.segments.seeds", 12); seed++) {
+        for (long seed = 1; seed <= Long.getLong("seaworthy.segments.seeds", Depth.of(3, 12)); seed++) {
             // Odd seeds may have packs, and then no backing store.
             Scenario scenario = new RaftSimulator().scenario(2 * seed, 0);
             assertEquals(

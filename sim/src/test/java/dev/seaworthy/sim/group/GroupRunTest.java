@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.sim.RunResult;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class GroupRunTest {
     private static final long MILLIS = 1_000_000;
     private static final long SEEDS = 200;
-    private static final long DISASTERS = 100;
+    private static final long DISASTERS = Depth.of(20, 100);
 
     private final List<TracedRun.Timed> lines = new ArrayList<>();
 
@@ -92,6 +93,7 @@ class GroupRunTest {
     }
 
     /** The other hosts regard the old disk as up when the new one is added, which sends nothing by itself. */
+    @Tag("slow")
     @Test
     void hostWhoseDiskIsReplacedWithinAnElectionTimeoutIsSentTheCatalog() {
         for (int host = 1; host <= 3; host++) {
@@ -103,6 +105,7 @@ class GroupRunTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void hostThatWasDownWhenItWasRemovedStopsItsOldReplicas() {
         List<HostStep> steps = new ArrayList<>();
@@ -120,7 +123,7 @@ class GroupRunTest {
     @Tag("slow")
     @Test
     void everyTransferToARestartedHostSucceedsAtOnce() {
-        for (long downMillis = 3_000; downMillis < 4_000; downMillis += 23) {
+        for (long downMillis = 3_000; downMillis < 4_000; downMillis += Depth.of(161, 23)) {
             List<HostStep> steps = new ArrayList<>();
             for (long group = 1; group <= 6; group++) {
                 steps.add(new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group));
@@ -139,9 +142,10 @@ class GroupRunTest {
     @Tag("slow")
     @Test
     void recoveriesLoseNoWriteOfASurvivorAndHaltNoOldHost() {
+        // These refusals take many disasters.
         List<String> unseen =
-                new ArrayList<>(List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0"));
-        for (long seed = 1; seed <= (unseen.isEmpty() ? DISASTERS : 5 * DISASTERS); seed++) {
+                new ArrayList<>(Depth.IS_FULL ? List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0") : List.of());
+        for (long seed = 1; seed <= (unseen.isEmpty() ? DISASTERS : 500); seed++) {
             HostStep disaster = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
             ScenarioRun run = prepare(3 + (int) seed % 3, fault(100, FaultKind.KILL, 1, 1), List.of(disaster));
             assertEquals(Optional.empty(), run.run().violation(), "disaster " + seed);

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the content of the page without a browser. */
+@Tag("slow")
 class ReportPageTest {
     private static final int BYTES_MAX = 5_000_000;
     private static final long BROKEN_AT = 1_500_000_000;

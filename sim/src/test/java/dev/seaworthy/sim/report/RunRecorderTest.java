@@ -236,6 +236,7 @@ class RunRecorderTest {
                 recording.flights().stream().map(MessageTransit::kind).toList());
     }
 
+    @Tag("slow")
     @Test
     void recordingChangesNothingAndHoldsTheWholeRun() {
         Scenario scenario = ScenarioGenerator.generate(11, 0);
@@ -262,6 +263,7 @@ class RunRecorderTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void relayedCallsAreReceived() throws IOException {
         RunRecorder run = new RunRecorder(null);

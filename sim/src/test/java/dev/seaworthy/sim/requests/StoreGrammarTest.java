@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** The store against its specification, with the simulator's requests but without a cluster. */
@@ -32,6 +33,7 @@ class StoreGrammarTest {
     private static final String ROLE = "r";
     private static final int LEASES = 3;
 
+    @Tag("slow")
     @Property(tries = 300)
     void storeAnswersRootAndAnOrdinaryUserAsItsSpecificationDoes(
             @ForAll long seed, @ForAll Set<RequestFeature> features, @ForAll @IntRange(min = 1, max = 150) int steps) {

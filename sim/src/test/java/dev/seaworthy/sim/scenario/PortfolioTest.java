@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.RaftSimulator;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PortfolioTest {
     private static final int SEEDS = 300;
 
+    @Tag("slow")
     @Test
     void defaultPortfolioIsTheMixture() {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -46,6 +48,7 @@ class PortfolioTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void aProfileIsTheOnlyOne(Profile profile) {
@@ -84,7 +87,7 @@ class PortfolioTest {
             Hazards only = Hazards.of(List.of(word.getKey()), List.of());
             Hazards without = Hazards.of(List.of(), List.of(word.getKey()));
             assertEquals(word.getValue(), only);
-            for (Profile profile : EnumSet.complementOf(EnumSet.of(Profile.CALM, Profile.GROUPS))) {
+            for (Profile profile : Depth.IS_FULL ? EnumSet.complementOf(EnumSet.of(Profile.CALM, Profile.GROUPS)) : EnumSet.of(Profile.EVERYTHING)) {
                 EnumSet<FaultKind> struck = EnumSet.noneOf(FaultKind.class);
                 for (long seed = 0; seed < 80; seed++) {
                     Scenario alone = ScenarioGenerator.generate(seed, new Portfolio(0, profile, only));
@@ -165,7 +168,7 @@ class PortfolioTest {
     @ParameterizedTest
     @EnumSource
     void everyProfileRunsWithoutViolations(Profile profile) {
-        for (long seed = 1; seed <= 15; seed++) {
+        for (long seed = 1; seed <= Depth.of(3, 15); seed++) {
             RunResult run = new RaftSimulator().run(ScenarioGenerator.generate(seed, of(profile)), null);
             assertEquals(Optional.empty(), run.violation(), () -> profile + " " + run.seed());
         }
@@ -176,6 +179,7 @@ class PortfolioTest {
     }
 
     /** Clients that give up before one sync has ended never get an answer, which looks like a violation of liveness. */
+    @Tag("slow")
     @Test
     void clientsInVariationsOfTheCorpusWaitLongerThanASync() {
         for (long seed = 0; seed < 2_000; seed++) {
@@ -184,6 +188,7 @@ class PortfolioTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void defaultMixtureDrawsEveryKindOfFault() {
         EnumSet<FaultKind> missing = EnumSet.allOf(FaultKind.class);

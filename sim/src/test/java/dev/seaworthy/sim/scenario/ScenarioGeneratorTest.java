@@ -3,6 +3,7 @@ package dev.seaworthy.sim.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Limits;
@@ -20,13 +21,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioGeneratorTest {
-    private static final int SEEDS = 100_000;
+    private static final int SEEDS = Depth.of(10_000, 100_000);
 
+    @Tag("slow")
     @Property
     void theSameSeedGivesTheSameScenario(@ForAll long seed, @ForAll @IntRange(max = 9) int nodes) {
         assertEquals(ScenarioGenerator.generate(seed, nodes), ScenarioGenerator.generate(seed, nodes));
     }
 
+    @Tag("slow")
     @Property
     void theNumberOfNodesIsTheOneAskedFor(@ForAll long seed, @ForAll @IntRange(min = 1, max = 9) int nodes) {
         Scenario scenario = ScenarioGenerator.generate(seed, nodes);

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the published schema and the code agree. */
@@ -185,6 +186,7 @@ class ScenarioSchemaTest {
         assertEquals(Scenario.FORMAT, text.at("/properties/format/const").asInt());
     }
 
+    @Tag("slow")
     @Test
     void generatedScenariosAreValid() throws IOException {
         for (long seed = 1; seed <= 300; seed++) {

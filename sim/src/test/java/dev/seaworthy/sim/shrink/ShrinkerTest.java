@@ -36,6 +36,7 @@ class ShrinkerTest {
         return smallest;
     };
 
+    @Tag("slow")
     @Property(tries = 12)
     void shrunkScenarioFailsInTheSameWayAndIsMinimal(
             @ForAll @IntRange(min = 1, max = 500) int seed,

@@ -35,6 +35,7 @@ import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoryTest {
@@ -268,6 +269,7 @@ class StoryTest {
         assertTrue(story.length() < 1_200, story);
     }
 
+    @Tag("slow")
     @Test
     void aCleanRunHasNoStory() {
         TracedRun run = TracedRun.of(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure names the mistake, where it happens. */
@@ -54,6 +55,7 @@ class DiagnosisTest {
         assertContains("read reached n", page.substring(0, page.indexOf("<h2>What led to it")));
     }
 
+    @Tag("slow")
     @Test
     void restoreThatKeepsOldStateIsNamed() {
         Failure failure = firstFailure(simulation(() -> new CountingMachine() {

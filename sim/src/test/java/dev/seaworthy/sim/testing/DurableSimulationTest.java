@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.testing.Credits.Bug;
@@ -48,7 +49,7 @@ class DurableSimulationTest {
                 .run();
         SimulationResult upgraded = simulation(Bug.NONE)
                 .upgradingFrom(FileCredits.factory(Bug.NONE, 1))
-                .seeds(21, 40)
+                .seeds(21, Depth.of(25, 40))
                 .run();
 
         assertTrue(plain.isClean(), plain::toString);

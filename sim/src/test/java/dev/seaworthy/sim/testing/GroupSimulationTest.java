@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.io.IOException;
@@ -23,7 +24,7 @@ class GroupSimulationTest {
                 .closing(CountingMachine.read())
                 .model(Models.counter())
                 .groupsAtMost(4)
-                .seeds(1, 12);
+                .seeds(1, Depth.of(4, 12));
     }
 
     @Tag("slow")
@@ -57,6 +58,7 @@ class GroupSimulationTest {
         assertTrue(counters(offByOne).report(failure, "a test").contains("only the protocol of group"));
     }
 
+    @Tag("slow")
     @Test
     void machineThatThrowsIsReportedWithItsException() {
         Supplier<StateMachine> broken = () -> new CountingMachine() {

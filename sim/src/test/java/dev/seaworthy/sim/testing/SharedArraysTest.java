@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
@@ -59,7 +60,9 @@ class SharedArraysTest {
     @Tag("slow")
     @Test
     void aSoundStateMachineNeedsNoSessions() {
-        assertEquals(List.of(), counter(CountingMachine::new).seeds(1, 60).run().failures());
+        assertEquals(
+                List.of(),
+                counter(CountingMachine::new).seeds(1, Depth.of(10, 60)).run().failures());
     }
 
     @Test

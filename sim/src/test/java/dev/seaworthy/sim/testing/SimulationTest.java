@@ -243,6 +243,7 @@ class SimulationTest {
         assertTrue(counts.matcher(lone.toString()).find(), lone::toString);
     }
 
+    @Tag("slow")
     @Test
     void aQueryThatAnswersFromAStaleStateIsFound() {
         Failure failure = first(counter(() -> new CountingMachine() {
@@ -297,6 +298,7 @@ class SimulationTest {
         assertTrue(once.toString().contains("a view must not use up its content"), once::toString);
     }
 
+    @Tag("slow")
     @Test
     void aQueryThatThrowsAndAnErrorAreFailuresToo() {
         Failure query = first(counter(() -> new CountingMachine() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import dev.seaworthy.sim.testing.InMemorySimulationTest.MemoryCredits;
 import java.util.List;
@@ -48,6 +49,7 @@ class TimersAndEventsTest {
         "EVENT_FORGOTTEN, WRONG_EVENTS, onTimer publishes []",
         "LATE_TIMER_THROWS, THREW, NumberFormatException"
     })
+    @DefaultCases({1, 2})
     void everyKindOfSimulationNamesTheMistake(Bug bug, String code, String words) {
         List<SimulationResult> results = List.of(
                 single(Simulation.of(() -> new MemoryCredits(bug, 2, 0)))

@@ -3,6 +3,8 @@ package dev.seaworthy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.LogStoreKind;
@@ -34,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DamageOnDiskTest {
     private static final boolean TORTURE = Boolean.getBoolean("seaworthy.storage.torture");
     /** The distance between the tested positions in the short form. It is odd, so that no field is always skipped. */
-    private static final int STRIDE = TORTURE ? 1 : 61;
+    private static final int STRIDE = TORTURE ? 1 : Depth.of(241, 61);
 
     private static final int STEPS = 30;
     private static final int PAYLOAD_BYTES_MAX = 300;
@@ -56,6 +58,7 @@ class DamageOnDiskTest {
 
     @ParameterizedTest
     @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    @DefaultCases({1, 3})
     void everyChangedByteIsHarmlessOrDetected(LogStoreKind kind, boolean rotates) throws IOException {
         int changed = 0;
         for (Map<String, byte[]> sound : directories(kind, rotates)) {
@@ -74,6 +77,7 @@ class DamageOnDiskTest {
 
     @ParameterizedTest
     @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    @DefaultCases({1, 3})
     void everyTruncatedFileIsHarmlessOrDetected(LogStoreKind kind, boolean rotates) throws IOException {
         int cut = 0;
         for (Map<String, byte[]> sound : directories(kind, rotates)) {

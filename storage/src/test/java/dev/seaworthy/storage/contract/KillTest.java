@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("e2e")
 class KillTest {
     private static final boolean TORTURE = Boolean.getBoolean("seaworthy.storage.torture");
-    private static final int GENERATIONS = TORTURE ? 300 : 6;
+    private static final int GENERATIONS = TORTURE ? 300 : Depth.of(4, 6);
     /** After this many processes a new directory is used, because each process recomputes all earlier steps. */
     private static final int GENERATIONS_PER_DIRECTORY = 100;
 
@@ -50,6 +52,7 @@ class KillTest {
 
     @ParameterizedTest
     @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    @DefaultCases({1, 3})
     void acknowledgedWritesSurviveAnyNumberOfKills(LogStoreKind kind, boolean rotates) throws Exception {
         for (int generation = 0; generation < GENERATIONS; generation++) {
             int number = generation / GENERATIONS_PER_DIRECTORY;

@@ -3,6 +3,8 @@ package dev.seaworthy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,9 +63,10 @@ class PowerFailureTest {
 
     @ParameterizedTest
     @EnumSource(LogStoreKind.class)
+    @DefaultCases(2)
     void onlyATornSectorIsReportedAsDamageIfMarksAreSyncedLater(LogStoreKind kind) throws Exception {
         CrashCounts counts = new CrashCounts();
-        for (int seed = 21; seed <= (TORTURE ? 26 : 22); seed++) {
+        for (int seed = 21; seed <= (TORTURE ? 26 : Depth.of(21, 22)); seed++) {
             Run run = new Run(seed, 6_000, 25, 3).on(kind).withMarksLater();
             Path root = scratch.resolve("later" + seed);
             crashRun(root, run, counts).check(Recording.of(recorder, root, run, 0), TORTURE ? 1 : 0.04);
@@ -76,6 +79,7 @@ class PowerFailureTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void acknowledgedWritesSurviveWhileLevelDbCreatesAndRemovesFiles(boolean rotates) throws Exception {
         CrashCounts counts = new CrashCounts();
         for (int seed = 1; seed <= (TORTURE ? 6 : 1); seed++) {
@@ -106,9 +110,10 @@ class PowerFailureTest {
     /** LevelDB itself goes on after such a failure, and deletes files that the MANIFEST on disk still names. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void afterASyncOfTheManifestThatFailedTheWriterStopsAndNothingIsLost(boolean rotates) throws Exception {
         CrashCounts counts = new CrashCounts();
-        for (int sync = 2; sync <= (TORTURE ? 14 : 5); sync++) {
+        for (int sync = 2; sync <= (TORTURE ? 14 : Depth.of(3, 5)); sync++) {
             Run run = new Run(3, 20_000, TORTURE ? 500 : 150, 1, 64 << 10).rotating(rotates);
             Path root = scratch.resolve("manifest" + sync);
             List<Recording.Call> calls = Recording.of(recorder, root, run, sync, "MANIFEST");

@@ -2,6 +2,7 @@ package dev.seaworthy.storage.leveldb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.storage.ChildJvm;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LevelDbStore;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With {@code -Xcheck:jni}, the JVM aborts as soon as one thread uses a local reference of another. */
 @Tag("e2e")
 class LevelDbFirstUseTest {
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = Depth.of(15, 60);
     private static final int THREADS = 2;
 
     @TempDir
@@ -31,7 +32,8 @@ class LevelDbFirstUseTest {
 
     @Test
     void storesThatAreFirstUsedAtTheSameTimeDoNotCrashTheProcess() throws Exception {
-        List<String> options = List.of("-Xcheck:jni", "--enable-native-access=ALL-UNNAMED");
+        List<String> options =
+                List.of("-Xcheck:jni", "-Dseaworthy.depth.full=" + Depth.IS_FULL, "--enable-native-access=ALL-UNNAMED");
         Process child = ChildJvm.of(Rounds.class, options, root.toString()).start();
         String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, child.waitFor(), output);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.storage.LevelDbCondition.Ending;
 import dev.seaworthy.storage.LogImage;
 import java.util.ArrayList;
@@ -150,7 +151,7 @@ class LevelDbLogScanTest {
                 .add(zeros);
         byte[] sound = image.bytes();
         byte[] preallocated = Arrays.copyOf(sound, BLOCK);
-        for (int at = 0; at < sound.length; at += at < 800 ? 1 : 61) {
+        for (int at = 0; at < sound.length; at += at < Depth.of(100, 800) ? 1 : 61) {
             for (int change : new int[] {0x01, 0x80, 0xFF}) {
                 for (byte[] file : List.of(sound, preallocated)) {
                     byte[] damaged = file.clone();

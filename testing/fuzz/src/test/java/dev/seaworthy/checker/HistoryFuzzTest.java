@@ -10,12 +10,14 @@ import dev.seaworthy.fuzz.Allocation;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Fuzzes history files, in EDN and as log lines. A file is either refused with the position of the error, or survives
  * writing and reading again.
  */
+@Tag("slow")
 class HistoryFuzzTest {
     static Stream<byte[]> histories() {
         return Stream.of(

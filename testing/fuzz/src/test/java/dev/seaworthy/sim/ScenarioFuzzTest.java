@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Fuzzes edited scenarios. A scenario is either refused with the position of the error, or survives writing and reading
  * again.
  */
+@Tag("slow")
 class ScenarioFuzzTest {
     static Stream<byte[]> scenarios() throws IOException {
         Path folder = Path.of(System.getProperty("seaworthy.home"), "sim/src/test/resources/scenarios");

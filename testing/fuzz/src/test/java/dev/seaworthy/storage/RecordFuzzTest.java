@@ -28,12 +28,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Fuzzes every kind of record on the disk, with a valid checksum. A record is either decoded exactly or reported as
  * damaged.
  */
+@Tag("slow")
 class RecordFuzzTest {
     private static final byte[] ENTRY_KEY = KeyLayout.entryKey(9);
     private static final byte[] HEADER_KEY = KeyLayout.headerKey(3);

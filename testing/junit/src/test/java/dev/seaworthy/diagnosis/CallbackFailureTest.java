@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.seaworthy.checker.model.Models;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Failure;
@@ -42,6 +43,7 @@ class CallbackFailureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"apply", "onTimer", "query", "snapshot", "writeTo", "restore"})
+    @DefaultCases({1, 3, 5})
     void exceptionKeepsItsStackAndCauses(String callback) {
         for (boolean inGroups : List.of(false, true)) {
             Failure failure = Tally.simulation(() -> failingIn(callback, CallbackFailureTest::parseBadDate), inGroups)
@@ -71,6 +73,7 @@ class CallbackFailureTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(2)
     void callThatDoesNotReturnIsMadeOnlyOnce(boolean inGroups) {
         CompletableFuture<Void> end = new CompletableFuture<>();
         SeededSimulation simulation =
@@ -90,6 +93,7 @@ class CallbackFailureTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @DefaultCases(1)
     void randomEventOfALongTimerIsFound(boolean inGroups) {
         Supplier<Tally> machines = () -> new Tally() {
             @Override
@@ -108,6 +112,7 @@ class CallbackFailureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"open", "apply", "onTimer", "query", "commit", "readRecord", "sync", "checkpoint", "close"})
+    @DefaultCases({1, 2, 5, 7})
     void exceptionOfADatabaseIsInTheFailure(String callback) {
         for (boolean inGroups : List.of(false, true)) {
             Failure failure = DurableTally.simulation(

@@ -165,6 +165,7 @@ class ExtremeArgumentsTest {
         };
     }
 
+    @Tag("release")
     @Test
     void collectionsAndTheComponentsOfTheirRecordsAreVaried() {
         assertLinesMatch(
@@ -279,6 +280,7 @@ class ExtremeArgumentsTest {
         });
     }
 
+    @Tag("release")
     @SimulationTest(seeds = 1)
     void rulesThatCaptureTheStateOfATestAreCreatedByItsMethod(Trial trial) {
         Set<Long> prices = ConcurrentHashMap.newKeySet();

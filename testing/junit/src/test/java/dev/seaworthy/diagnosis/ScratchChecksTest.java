@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.junit.SimulationTest;
 import dev.seaworthy.junit.Trial;
 import dev.seaworthy.sim.testing.Call;
@@ -124,6 +125,7 @@ class ScratchChecksTest {
 
     /** Any two JVMs agree on such an order half of the time. */
     @RepeatedTest(8)
+    @DefaultCases(1)
     void orderOfTwoElementsIsFoundInEveryRun() {
         for (Supplier<Tally> machines : List.<Supplier<Tally>>of(FirstOfSet::new, FirstOfMap::new)) {
             List<Failure> failures = Tally.simulation(machines)
@@ -144,6 +146,7 @@ class ScratchChecksTest {
                 Tally.simulation(Tally::new).onWarning(Assertions::fail).run().isClean());
     }
 
+    @Tag("release")
     @Test
     void stateMachineThatTheOtherJvmCannotCreateIsNotBlamed() {
         setUpByTest = 5;
@@ -186,6 +189,7 @@ class ScratchChecksTest {
         }
     }
 
+    @Tag("release")
     @Test
     void otherJvmsGetThePropertiesThatTheTestHasSet() {
         System.setProperty("tally.zone", "Europe/Paris");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.junit.jqwik.Samples;
 import dev.seaworthy.junit.typed.ServiceSimulation;
 import dev.seaworthy.sim.testing.SeededSimulation;
@@ -154,8 +155,8 @@ class ServiceMistakesTest {
 
     private static void assertPasses(ServiceSimulation<?> service) {
         for (SeededSimulation simulation : List.of(
-                service.inOneGroup().withoutScratchChecks().seeds(1, 20),
-                service.inManyGroups().withoutScratchChecks().seeds(1, 5))) {
+                service.inOneGroup().withoutScratchChecks().seeds(1, Depth.of(4, 20)),
+                service.inManyGroups().withoutScratchChecks().seeds(1, Depth.of(2, 5)))) {
             SimulationResult result = simulation.run();
             assertTrue(result.isClean(), result::toString);
         }
@@ -337,6 +338,7 @@ class ServiceMistakesTest {
         assertTrue(message.contains("expire threw java.lang.IllegalStateException"), message);
     }
 
+    @Tag("release")
     @Test
     void bugInATimerWithAWideClauseIsAlsoFoundAmongCommands() {
         ServiceSimulation<Holds> simulation =

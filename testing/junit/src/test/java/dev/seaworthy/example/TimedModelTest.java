@@ -54,6 +54,7 @@ class TimedModelTest {
         };
     }
 
+    @Tag("slow")
     @Test
     void aReservationThatDoesNotExpireIsFoundWithTheAnswerThatWasDue() {
         Failure failure =
@@ -63,6 +64,7 @@ class TimedModelTest {
                 failure.violation().story().matches(".*, which allows (abba|queen|slade|nobody)"), failure::toString);
     }
 
+    @Tag("slow")
     @Test
     void theReportOfAFailureShowsTheViolation() {
         Simulation simulation = simulation(TimedModelTest::endless).clients(2, 30);

@@ -38,6 +38,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs simulation tests as a build would, and checks their reports and files. */
+@Tag("slow")
 class SimulationTestTest {
     /** Whether the simulated counter is broken. */
     private static boolean broken;
@@ -156,7 +157,6 @@ class SimulationTestTest {
                 message.contains("The scenario is saved in " + folder.resolve("Simulated.aCounter-1.json")), message);
     }
 
-    @Tag("slow")
     @Test
     void failureOfManyGroupsIsSavedAndPassesAfterTheFix() throws IOException {
         broken = true;
@@ -185,7 +185,6 @@ class SimulationTestTest {
         assertTrue(messages.get(messages.size() - 4).contains("-1.json still fails"), messages::toString);
     }
 
-    @Tag("slow")
     @Test
     void savedScenarioPassesOnceTheBugIsFixed() throws IOException {
         broken = true;
@@ -241,7 +240,6 @@ class SimulationTestTest {
     }
 
     @Test
-    @Tag("slow")
     void warningsAboutAServiceAreGivenOnceForAllChunks() {
         Typed.WARNINGS.clear();
         execute(Typed.class);
@@ -266,6 +264,8 @@ class SimulationTestTest {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(tests))
                 .filters(EngineFilter.includeEngines("junit-jupiter"))
+                // The build sets the number of seeds.
+                .enableImplicitConfigurationParameters(false)
                 .configurationParameter(TrialProvider.SCENARIOS, folder.toString());
         if (seeds.length > 0) {
             request.configurationParameter(TrialProvider.SEEDS, seeds[0]);

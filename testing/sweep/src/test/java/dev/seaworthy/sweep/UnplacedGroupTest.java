@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.seaworthy.sweep.Sweeps#areSupported")
 class UnplacedGroupTest {
+    @Tag("slow")
     @Test
     void jointSaveHasAGroupThatTheCatalogAndTheFirstDirectoryLack() throws IOException {
         SimFileSystem files = Layouts.newMachine();

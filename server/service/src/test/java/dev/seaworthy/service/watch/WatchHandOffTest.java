@@ -2,6 +2,7 @@ package dev.seaworthy.service.watch;
 
 import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Explores the interleavings of the replica's thread with the watch thread, with Lincheck. */
 @Tag("e2e")
 class WatchHandOffTest {
-    private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", 100);
+    private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", Depth.of(10, 100));
     private static final byte[] KEY = {'k'};
     private static final WatchLimits LIMITS = WatchLimits.of(1 << 20, TimeUnit.MINUTES.toNanos(10));
     private static final WatchCommand CREATE =

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fuzzes a node's configuration file, which is either understood or refused with an explanation. */
+@Tag("slow")
 class NodeFileFuzzTest {
     private static final List<String> PATHS = List.of("data", "tls-cert", "tls-key", "tls-authorities");
 

@@ -12,9 +12,11 @@ import dev.seaworthy.fuzz.Allocation;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fuzzes what hosts send each other. A bundle is either refused, or identical to the encoding of its content. */
+@Tag("slow")
 class BundleFuzzTest {
     private static final Member ONE = new Member(1, 11);
     private static final Member TWO = new Member(2, 22);

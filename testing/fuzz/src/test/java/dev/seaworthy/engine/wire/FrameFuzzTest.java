@@ -22,9 +22,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fuzzes frames. A frame is either refused, or identical to the encoding of its message. */
+@Tag("slow")
 class FrameFuzzTest {
     private static final Member ONE = new Member(1, 11);
     private static final Member TWO = new Member(2, 22);

@@ -21,9 +21,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fuzzes commands, queries, answers and snapshots of the store and of the members' records. */
+@Tag("slow")
 class CommandFuzzTest {
     private static final byte[] KEY = {'k'};
 

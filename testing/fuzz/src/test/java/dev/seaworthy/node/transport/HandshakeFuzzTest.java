@@ -13,9 +13,11 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fuzzes the first bytes of a connection, which are either a valid handshake message or refused. */
+@Tag("slow")
 class HandshakeFuzzTest {
     static Stream<byte[]> greetings() {
         Identity one = new Identity(42, new Member(1, 11), 15);

@@ -16,11 +16,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Fuzzes the bodies of HTTP requests. A body is either refused with a reason, or survives writing and reading again.
  */
+@Tag("slow")
 class GatewayJsonFuzzTest {
     private static final JsonFactory PARSERS = GatewayJson.factory(MessageLimits.DEFAULT);
     /** Between them, they have every type of field that requests have. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.Depth;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.example.NameRules;
 import dev.seaworthy.example.NamesTest;
@@ -28,7 +29,7 @@ class ServiceOnDiskTest {
         SimulationResult result = Simulation.ofDurable(NameRules.SERVICE.onDisk(), ServiceOnDiskTest::dump)
                 .workload(workload)
                 .withoutScratchChecks()
-                .seeds(1, 10)
+                .seeds(1, Depth.of(3, 10))
                 .run();
         assertTrue(result.isClean(), result::toString);
         assertEquals(List.of(), result.callbacksNeverRun());
