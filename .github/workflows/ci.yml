@@ -35,6 +35,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # Earlier releases are built from the history.
+          fetch-depth: 0
+      - name: Trust the checkout, which another account owns
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

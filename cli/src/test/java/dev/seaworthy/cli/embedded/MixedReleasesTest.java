@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.embedded.Bookings.Booking;
@@ -16,6 +17,7 @@ import dev.seaworthy.cli.typed.ServiceProcess;
 import dev.seaworthy.cli.typed.ServiceProcesses;
 import dev.seaworthy.cli.typed.ServiceProcesses.Code;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
@@ -35,18 +37,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgrades processes of the built releases under load. {@code .ci/run upgrade} builds those. */
+/**
+ * Upgrades processes of the built releases under load. {@code .ci/run} builds the previous one, and {@code .ci/run
+ * upgrade} all.
+ */
 @Tag("e2e")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MixedReleasesTest {
     private static final String RELEASES = System.getProperty("seaworthy.releases");
     private static final String CURRENT = "current";
+    private static final String PREVIOUS = "0.6.0";
     private static final Pattern ALARM =
             Pattern.compile(" ERROR |diverged|rolled back|" + UpgradedProcess.SERVED + "[1-9]");
 
@@ -68,7 +75,60 @@ class MixedReleasesTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.3.0", "0.4.0"})
     void upgradeAndRollbackRaiseNoAlarm(String release) throws Exception {
-        assumeTrue(RELEASES != null, "there are no built releases: run '.ci/run upgrade'");
+        upgradeFrom(release);
+        restart(1, "0.4.0");
+        restart(2, "0.4.0");
+
+        assertNoAlarm();
+    }
+
+    @Test
+    void membersHostsAndNodesOfThePreviousReleaseAreUpgradedUnderLoad() throws Exception {
+        upgradeFrom(PREVIOUS);
+
+        assertNoAlarm();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DefaultCases({2, 3})
+    void typedServiceOfThePreviousReleaseIsUpgradedUnderLoad(ServiceProcess.Kind kind) throws Exception {
+        assumeBuilt(PREVIOUS);
+        Code current = Code.current(Bookings.Rules.class);
+        try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {
+            cluster.form(current.withClassPath(classPath(PREVIOUS)));
+            ServiceClient<Bookings> client = cluster.client(Bookings.class);
+            List<Booking> rows;
+            try (BookingLoad load = new BookingLoad(client)) {
+                load.awaitProgress();
+                cluster.deploy(1, current);
+                // So far, the previous release has led. Now it follows.
+                load.awaitProgress();
+                cluster.transferLeadership(1);
+                for (int id : List.of(2, 3)) {
+                    load.awaitProgress();
+                    cluster.deploy(id, current);
+                }
+                load.awaitProgress();
+                rows = load.finish();
+            }
+            assertRows(rows, cluster, client, IDS);
+            for (int id : IDS) {
+                assertEquals(
+                        List.of(),
+                        cluster.log(id).lines().filter(ALARM.asPredicate()).toList());
+            }
+        }
+    }
+
+    private static void assumeBuilt(String release) {
+        assumeTrue(
+                RELEASES != null && Files.isDirectory(Path.of(RELEASES, release)),
+                "release " + release + " has not been built: run '.ci/run upgrade' in a clone with the history");
+    }
+
+    private void upgradeFrom(String release) throws Exception {
+        assumeBuilt(release);
         addresses = TestPorts.free(12);
         for (int id = 1; id <= 3; id++) {
             start(id, release);
@@ -77,9 +137,9 @@ class MixedReleasesTest {
         for (int id = 1; id <= 3; id++) {
             restart(id, CURRENT);
         }
-        restart(1, "0.4.0");
-        restart(2, "0.4.0");
+    }
 
+    private void assertNoAlarm() throws Exception {
         for (int id = 1; id <= 3; id++) {
             assertEquals(
                     List.of(),
@@ -92,7 +152,7 @@ class MixedReleasesTest {
     @ParameterizedTest
     @EnumSource
     void typedServiceUpgradesAndSwitchesToOutcomesUnderLoad(ServiceProcess.Kind kind) throws Exception {
-        assumeTrue(RELEASES != null, "there are no built releases: run '.ci/run upgrade'");
+        assumeBuilt("0.5.0");
         Code next = Code.current(Bookings.NextRules.class);
         try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {
             cluster.form(Code.current(Bookings.Rules.class).withClassPath(classPath("0.5.0")));
@@ -249,7 +309,8 @@ class MixedReleasesTest {
     private void start(int id, String release) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
+                release.equals(CURRENT) ? ClassCache.jvmOption() : "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 classPath(release),
                 UpgradedProcess.class.getName(),

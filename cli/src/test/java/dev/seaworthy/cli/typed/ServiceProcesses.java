@@ -160,6 +160,15 @@ public final class ServiceProcesses implements AutoCloseable {
         }
     }
 
+    /** Makes this process the leader. */
+    public void transferLeadership(int id) {
+        if (kind.isHost()) {
+            run("transfer", Integer.toString(id), "--group=" + GROUP);
+        } else {
+            run("transfer", Integer.toString(id));
+        }
+    }
+
     /** Lets all replicas take a snapshot. */
     public void takeSnapshots() {
         if (kind.isHost()) {
