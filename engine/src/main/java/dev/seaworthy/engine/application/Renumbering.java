@@ -1,7 +1,6 @@
 package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.EntryId;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Where the numbers of a restored or recovered state continue. Its lost history has issued indexes, terms, revisions,
@@ -22,7 +21,7 @@ public record Renumbering(long wallClockMicros) {
 
     /** For a restore at this reading of a wall clock, which may never have been set. */
     public static Renumbering at(long epochMillis) {
-        return new Renumbering(Math.max(RESTORED_MIN, TimeUnit.MILLISECONDS.toMicros(epochMillis)));
+        return new Renumbering(Math.max(RESTORED_MIN, epochMillis * MICROS_PER_MILLI));
     }
 
     /** The number from which to continue, if the state has reached this one. */
