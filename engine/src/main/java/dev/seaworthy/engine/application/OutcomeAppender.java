@@ -217,8 +217,23 @@ final class OutcomeAppender {
             host.probe(EvaluationProbe.VOID_ENTRY);
             owner.onVoid(call);
         } else if (call.listener != null) {
-            call.listener.onOutcome(outcome);
+            call.listener.onOutcome(withoutAnswerOfAnother(call, outcome));
         }
+    }
+
+    /** For a sender that meets another one's answer, the session has ended: its own command was not executed. */
+    private ProposalOutcome withoutAnswerOfAnother(QueuedCall call, ProposalOutcome outcome) {
+        if (call.execute != null
+                && application.view().hasOutcomes()
+                && outcome instanceof ProposalOutcome.Committed it) {
+            SessionReply reply = SessionReply.decode(it.result());
+            if (reply.status() == SessionReply.Status.REPEATED
+                    && !application.evaluator().isAnswerFor(call.sender, reply.result())) {
+                SessionReply expired = new SessionReply(SessionReply.Status.EXPIRED, 0, 0, new byte[0]);
+                return new ProposalOutcome.Committed(it.id(), expired.encode());
+            }
+        }
+        return outcome;
     }
 
     /** Ends a call that is not in the log, or only as a void entry. */

@@ -66,6 +66,11 @@ public interface Evaluator {
         return null;
     }
 
+    /** Whether this sender may get an answer that a session has retained. */
+    default boolean isAnswerFor(Principal sender, byte[] answer) {
+        return true;
+    }
+
     /** For how long a call may run without {@linkplain Task#progress progress}. */
     long timeoutNanos();
 

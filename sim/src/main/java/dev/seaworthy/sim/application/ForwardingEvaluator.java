@@ -2,6 +2,7 @@ package dev.seaworthy.sim.application;
 
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.typed.Query;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,11 @@ public class ForwardingEvaluator implements Evaluator {
     @Override
     public void onLeadership(boolean leads) {
         inner.onLeadership(leads);
+    }
+
+    @Override
+    public boolean isAnswerFor(Principal sender, byte[] answer) {
+        return inner.isAnswerFor(sender, answer);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
 import java.time.Duration;
@@ -94,6 +95,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         private final List<Effect> effectsOfLibrary = new ArrayList<>();
         private boolean isEarly;
         private String method;
+        private Principal sender;
 
         /** Null for a command. */
         private PendingTimer timer;
@@ -107,6 +109,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
 
         byte[] run() {
             AuthenticatedRequest authenticated = AuthenticatedRequest.decode(begin());
+            sender = authenticated.sender();
             incoming = call.timerId() == null ? IncomingMessage.in(authenticated, definition) : null;
             byte[] request = incoming == null ? authenticated.bytes() : incoming.request();
             Optional<Boolean> earlierAnswer = incoming == null
@@ -114,8 +117,8 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     : new Outboxes(definition, newTransaction()).answerTo(incoming.from(), incoming.message());
             State before = state;
             Map<byte[], byte[]> ofLibrary = new TreeMap<>(changes);
-            ContainedCall contained = new ContainedCall(
-                    CallBatch.this, new AuthenticatedRequest(authenticated.sender(), request), call.timerId());
+            ContainedCall contained =
+                    new ContainedCall(CallBatch.this, new AuthenticatedRequest(sender, request), call.timerId());
             method = contained.method;
             Execution.Result result;
             if (earlierAnswer.isPresent()) {
@@ -166,7 +169,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                             ? result.effects()
                             : Stream.concat(effectsOfLibrary.stream(), result.effects().stream())
                                     .toList(),
-                    Reply.withoutPosition(reply));
+                    ReplyOwner.mark(Reply.withoutPosition(reply), sender));
             byte[] bytes = outcome.encode();
             HeapGuard.requireRoomToApply(bytes.length);
             outcome.addTimersTo(changedTimers);

@@ -19,10 +19,13 @@ final class RandomBits {
                 .putLong(seed.high())
                 .putLong(seed.low())
                 .putLong(number);
+        ByteBuffer hash = sha256(input.array());
+        return new StateDigest(hash.getLong(), hash.getLong());
+    }
+
+    static ByteBuffer sha256(byte[] input) {
         try {
-            ByteBuffer hash =
-                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(input.array()));
-            return new StateDigest(hash.getLong(), hash.getLong());
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(input));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

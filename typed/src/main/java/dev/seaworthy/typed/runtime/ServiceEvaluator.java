@@ -7,6 +7,7 @@ import dev.seaworthy.engine.evaluation.CallFailure;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.evaluation.HeapUsage;
+import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.engine.evaluation.StateStatistics;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.Query;
@@ -77,6 +78,11 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
     @Override
     public byte[] backgroundQuery() {
         return dispatcher.indexes.hasUncheckedRows() ? IndexAdministration.CHECK.getBytes(UTF_8) : null;
+    }
+
+    @Override
+    public boolean isAnswerFor(Principal sender, byte[] answer) {
+        return ReplyOwner.is(sender, answer);
     }
 
     @Override
