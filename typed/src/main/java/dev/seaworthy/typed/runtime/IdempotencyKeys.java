@@ -162,11 +162,12 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
         tx.write(REPLIES.encodeKey(key), row);
         tx.write(expiryKey, EXPIRIES.values.encode(bytes, 1));
         head().onAdded(expiryKey);
-        tx.add(TOTAL, "", bytes);
+        tx.update(TOTAL, "", total -> total + bytes);
     }
 
     private void delete(Expiry expiry) {
-        tx.add(TOTAL, "", -tx.get(EXPIRIES, expiry).orElse(0L));
+        long bytes = tx.get(EXPIRIES, expiry).orElse(0L);
+        tx.update(TOTAL, "", total -> total - bytes);
         tx.write(EXPIRIES.encodeKey(expiry), null);
         tx.write(REPLIES.encodeKey(expiry.key()), null);
     }

@@ -79,8 +79,7 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
 
     /** Never lowers it, because an id that the service has handed out must not come again. */
     private void raise(String sequence, long id) {
-        long last = tx.get(TableFormat.SEQUENCES, sequence).orElse(0L);
-        tx.add(TableFormat.SEQUENCES, sequence, Math.max(last, id) - last);
+        tx.update(TableFormat.SEQUENCES, sequence, last -> Math.max(last, id));
     }
 
     /** Returns the keys of the pairs that no other item may write. */

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /** Collects the changes of one call, without touching the state that it began with. Not thread safe. */
@@ -236,7 +237,7 @@ final class OpenTransaction implements Transaction {
             if (!isCurrent) {
                 var _ = encode(format.keysAsValues, key);
             }
-            add(TableFormat.SIZES, format.table.name(), 1);
+            update(TableFormat.SIZES, format.table.name(), size -> size + 1);
         }
         ofIndexes.forEach(OpenIndex.Change::apply);
         return null;
@@ -290,26 +291,21 @@ final class OpenTransaction implements Transaction {
     <K> boolean replace(TableFormat<K, ?> format, K key, byte[] row) {
         boolean existed = write(format.encodeKey(key), row);
         if (existed != (row != null)) {
-            add(TableFormat.SIZES, format.table.name(), existed ? -1 : 1);
+            update(TableFormat.SIZES, format.table.name(), size -> existed ? size - 1 : size + 1);
         }
         return existed;
     }
 
     @Override
     public long nextId(String sequence) {
-        return inCommand("nextId", () -> {
-            long floor = guard.control.idFloor;
-            long skipped = floor == 0
-                    ? 0
-                    : floor - get(TableFormat.SEQUENCES, sequence).orElse(0L);
-            return add(TableFormat.SEQUENCES, sequence, Math.max(0, skipped) + 1);
-        });
+        long floor = guard.control.idFloor;
+        return inCommand("nextId", () -> update(TableFormat.SEQUENCES, sequence, last -> Math.max(last, floor) + 1));
     }
 
-    long add(TableFormat<String, Long> counters, String name, long amount) {
-        long sum = get(counters, name).orElse(0L) + amount;
-        write(counters.encodeKey(name), counters.values.encode(sum, version));
-        return sum;
+    long update(TableFormat<String, Long> counters, String name, LongUnaryOperator change) {
+        long value = change.applyAsLong(get(counters, name).orElse(0L));
+        write(counters.encodeKey(name), counters.values.encode(value, version));
+        return value;
     }
 
     byte[] read(byte[] key) {
