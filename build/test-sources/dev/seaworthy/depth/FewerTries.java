@@ -20,7 +20,9 @@ public final class FewerTries implements AroundPropertyHook {
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property)
             throws Throwable {
         int tries = context.attributes().tries().orElse(JQWIK_DEFAULT);
-        if (!Depth.IS_FULL && tries > FEW && context.findAnnotation(AllTries.class).isEmpty()) {
+        if (!Depth.IS_FULL
+                && tries > FEW
+                && context.findAnnotation(AllTries.class).isEmpty()) {
             context.attributes().setTries(tries / 5);
         }
         return property.execute();

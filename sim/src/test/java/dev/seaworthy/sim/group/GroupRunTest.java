@@ -143,8 +143,10 @@ class GroupRunTest {
     @Test
     void recoveriesLoseNoWriteOfASurvivorAndHaltNoOldHost() {
         // These refusals take many disasters.
-        List<String> unseen =
-                new ArrayList<>(Depth.IS_FULL ? List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0") : List.of());
+        List<String> unseen = new ArrayList<>(
+                Depth.IS_FULL
+                        ? List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0")
+                        : List.of());
         for (long seed = 1; seed <= (unseen.isEmpty() ? DISASTERS : 500); seed++) {
             HostStep disaster = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
             ScenarioRun run = prepare(3 + (int) seed % 3, fault(100, FaultKind.KILL, 1, 1), List.of(disaster));

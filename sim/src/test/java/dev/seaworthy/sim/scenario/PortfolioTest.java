@@ -87,7 +87,9 @@ class PortfolioTest {
             Hazards only = Hazards.of(List.of(word.getKey()), List.of());
             Hazards without = Hazards.of(List.of(), List.of(word.getKey()));
             assertEquals(word.getValue(), only);
-            for (Profile profile : Depth.IS_FULL ? EnumSet.complementOf(EnumSet.of(Profile.CALM, Profile.GROUPS)) : EnumSet.of(Profile.EVERYTHING)) {
+            for (Profile profile : Depth.IS_FULL
+                    ? EnumSet.complementOf(EnumSet.of(Profile.CALM, Profile.GROUPS))
+                    : EnumSet.of(Profile.EVERYTHING)) {
                 EnumSet<FaultKind> struck = EnumSet.noneOf(FaultKind.class);
                 for (long seed = 0; seed < 80; seed++) {
                     Scenario alone = ScenarioGenerator.generate(seed, new Portfolio(0, profile, only));

@@ -7,7 +7,6 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.application.PublishedEvents;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks that subscribers see exactly the published events, and fail only if those are gone. Not thread safe. */
@@ -19,7 +18,7 @@ public final class EventOracle {
     private final PublishedEvents history;
 
     /** By sequence number, the log entry since which the next event has that number. */
-    private final TreeMap<Long, Long> indexOfNext = new TreeMap<>(Map.of(1L, 0L));
+    private final TreeMap<Long, Long> indexOfNext = new TreeMap<>();
 
     /** A restore has dropped the events before this one. */
     private long first = 1;
@@ -30,6 +29,7 @@ public final class EventOracle {
     EventOracle(ClusterFacts cluster) {
         this.cluster = cluster;
         history = new PublishedEvents(cluster);
+        indexOfNext.put(1L, 0L);
     }
 
     /** The name of a topic. */
