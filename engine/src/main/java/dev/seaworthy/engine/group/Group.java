@@ -247,7 +247,7 @@ final class Group implements Transport {
         if (replica == null) {
             return;
         }
-        // A group that was recovered, or deleted and created again, can have lower terms than its predecessor.
+        // A group that was restored by a clock that is behind can have lower terms than its predecessor.
         boolean isOwn = FrameCodec.isForDisk(frame.parts()[0], id.member().diskId());
         if (claimant != null && frame.leaderTerm() != 0 && isOwn) {
             liveness.onClaim(claimant, frame.leaderTerm());
