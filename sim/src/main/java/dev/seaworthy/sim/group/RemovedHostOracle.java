@@ -2,10 +2,12 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.Disturbances;
+import dev.seaworthy.sim.world.ProbeHits;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
@@ -36,7 +38,7 @@ public record RemovedHostOracle(World world, HostCluster cluster) {
             check(node + 1, done);
             return;
         }
-        long elections = electionsOfLiveGroups();
+        long elections = unexplainedElections();
         // A fault of another host, or its restart by the operator, is a cause of elections, too.
         LongSupplier others =
                 () -> world.disturbances().count() - world.disturbances().count(node);
@@ -44,7 +46,7 @@ public record RemovedHostOracle(World world, HostCluster cluster) {
         world.checkAfter(TimeBound.RETRIES.nanos(world.scenario()), () -> {
             if (machine.process != null && machine.process.host().status().groups() > 0) {
                 world.report(REMOVED_HOST, "STILL_RUNS", Sentence.node(node), " runs its old replicas");
-            } else if (electionsOfLiveGroups() != elections && others.getAsLong() == othersBefore) {
+            } else if (unexplainedElections() > elections && others.getAsLong() == othersBefore) {
                 world.report(REMOVED_HOST, "ELECTION", Sentence.node(node), " has caused an election");
             } else {
                 check(node + 1, done);
@@ -68,11 +70,12 @@ public record RemovedHostOracle(World world, HostCluster cluster) {
         return true;
     }
 
-    /** The only replica of a deleted group may elect itself at once. */
-    private long electionsOfLiveGroups() {
-        return cluster.liveGroups()
+    /** The only replica of a deleted group may elect itself at once, and hosts may still balance their leaders. */
+    private long unexplainedElections() {
+        long ofLiveGroups = cluster.liveGroups()
                 .mapToLong(group -> group.oracles.elections())
                 .sum();
+        return ofLiveGroups - world.probes().hits().getOrDefault(ProbeHits.nameOf(HostProbe.LEADER_BALANCED), 0L);
     }
 
     /** The catalog's leader must refuse to remove a stopped host on which the majority of a group depends. */
