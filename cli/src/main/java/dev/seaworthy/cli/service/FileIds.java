@@ -6,15 +6,15 @@ import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.schema.KeyNumbers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
- * The whole-number keys and the sequences in a file. Only the rules know which sequence issues which keys, so the file
- * is safe by itself only if that does not matter. Not thread safe.
+ * The whole-number keys and the sequences in a file. Only the rules know which sequence issues which keys, so a
+ * sequence that is merely high enough may be that of another table. Not thread safe.
  */
 final class FileIds {
     /** The only field of a line that states the digest of the ids in a whole export. */
@@ -28,7 +28,6 @@ final class FileIds {
     /** Those that an interrupted import could leave behind its rows. */
     final Map<String, Long> lateSequences = new TreeMap<>();
 
-    private boolean isFromExport;
     private boolean isUnchangedExport;
 
     /** @param file has only valid items */
@@ -51,8 +50,6 @@ final class FileIds {
             if (!keys.isEmpty()) {
                 lateSequences.put(name, sequences.get(name));
             }
-        } else {
-            isFromExport |= item.has("idempotencyKey") || item.has("outbox");
         }
     }
 
@@ -62,17 +59,9 @@ final class FileIds {
         return Json.object(EXPORT_FIELD, HexFormat.of().toHexDigits(digest.low()));
     }
 
-    /** Whether the sequences keep {@code nextId} above the keys, whichever belong together. */
+    /** Whether the file is a whole export, or each highest key is the value of a sequence of its own. */
     boolean isCovered() {
-        List<Long> highest = keys.values().stream().sorted().toList();
-        List<Long> last = sequences.values().stream().sorted().toList();
-        if (isUnchangedExport || highest.isEmpty()) {
-            return true;
-        } else if (isFromExport && !last.isEmpty() && last.getLast() >= highest.getLast()) {
-            // An export has all sequences, so there may be fewer of them than of keys.
-            return true;
-        }
-        return last.size() >= highest.size()
-                && IntStream.range(0, highest.size()).allMatch(it -> last.get(it) >= highest.get(it));
+        List<Long> unused = new ArrayList<>(sequences.values());
+        return isUnchangedExport || keys.values().stream().allMatch(unused::remove);
     }
 }

@@ -84,7 +84,8 @@ class ServiceImportTest {
                         "outbox",
                         "outbox",
                         "timer",
-                        "timer"),
+                        "timer",
+                        "exportedIds"),
                 exported.stream().map(it -> it.split("\"", 3)[1]).toList());
         try (Deployment next = start(Kind.HOSTS_ON_DISK, Library.Rules.OPEN)) {
             assertEquals(List.of("imported 10 lines"), lines(next.operate("import", home.resolve("first"))));
@@ -136,6 +137,8 @@ class ServiceImportTest {
                     List.of(third),
                     List.of(sequence("loan", 2), third),
                     List.of(sequence("loan", 2), sequence("other", 9), third),
+                    List.of(sequence("other", 9), third),
+                    List.of(sequence("loan", 2), sequence("other", 9), third, slot(1)),
                     List.of(sequence("other", 9), third, slot(1)))) {
                 assertFails(2, "loans up to 3", cluster.operate("import", write(unsafe)));
             }
