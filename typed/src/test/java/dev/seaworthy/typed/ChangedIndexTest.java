@@ -3,6 +3,7 @@ package dev.seaworthy.typed;
 import static dev.seaworthy.typed.Sandbox.assertFails;
 import static dev.seaworthy.typed.Sandbox.assertPostponed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -132,6 +133,26 @@ class ChangedIndexTest {
 
         command(tx -> tx.put(USERS, 5L, "Ann"));
         assertFails(MISMATCH + 5, () -> find(LOWER, "ann"));
+    }
+
+    @Test
+    void followerChecksInTheBackgroundWhatIsTooMuchToRemember() throws Exception {
+        deploy(LOWER);
+        addUsers(10);
+        assertEquals(List.of(3L), find(LOWER, "user3"));
+        InMemoryStateMachine follower = (InMemoryStateMachine) driver.machine;
+        deploy(EXACT);
+        driver.leader = driver.machine;
+        driver.machine = follower;
+        addUsers(1_000);
+        command(tx -> tx.put(USERS, 2_000L, "Ann"));
+
+        assertEquals(List.of(3L), find(LOWER, "user3"));
+        byte[] check = Evaluator.of(follower).backgroundQuery();
+        assertNotNull(check);
+        driver.query(check).join();
+
+        assertFails(MISMATCH + 2_000, () -> find(LOWER, "ann"));
     }
 
     @Test

@@ -31,7 +31,7 @@ final class IndexVerifier {
     private static final int STEP_ROWS_MAX = 10_000;
     private static final int STEP_BYTES_MAX = 16 << 20;
 
-    /** Further keys are not remembered. Their rows were written by the same leader, and so by the same code. */
+    /** Further keys are not remembered, so the next use of the index has all rows checked in the background. */
     private static final int CHANGED_KEY_BYTES_MAX = 32 << 10;
 
     /** An index does not match this code. */
@@ -141,12 +141,16 @@ final class IndexVerifier {
         /** Where the next step begins; null after the last. */
         private byte[] nextKey;
 
+        /** Whether the last step is followed by the first. */
+        private boolean repeats;
+
         /** Null unless the last check has failed. */
         private byte[] rowWithoutEntry;
 
         // Guarded by this object's lock: the keys of the rows that a follower has to check, with their positions.
         private final SortedMap<byte[], Long> written = new TreeMap<>(Arrays::compareUnsigned);
         private long writtenBytes;
+        private boolean hasOverflowed;
 
         Progress(IndexFormat<?, ?, ?> format) {
             this.format = format;
@@ -155,7 +159,9 @@ final class IndexVerifier {
 
         synchronized void onWritten(byte[] key, long position) {
             isTrusted = false;
-            if (writtenBytes < CHANGED_KEY_BYTES_MAX && written.put(key, position) == null) {
+            if (writtenBytes >= CHANGED_KEY_BYTES_MAX) {
+                hasOverflowed = true;
+            } else if (written.put(key, position) == null) {
                 writtenBytes += key.length + Rows.OVERHEAD_BYTES;
             }
         }
@@ -176,6 +182,13 @@ final class IndexVerifier {
                 checked.keySet().forEach(key -> checkRow(key, tx));
                 if (nextKey != null && (isInBackground || !hasFirstStep)) {
                     step(tx);
+                }
+                if (!isInBackground && takeOverflow()) {
+                    repeats = true;
+                }
+                if (repeats && nextKey == null) {
+                    repeats = false;
+                    nextKey = format.table.prefix;
                 }
                 onChecked(checked);
             } finally {
@@ -221,6 +234,12 @@ final class IndexVerifier {
             }
         }
 
+        private synchronized boolean takeOverflow() {
+            boolean had = hasOverflowed;
+            hasOverflowed = false;
+            return had;
+        }
+
         private synchronized Map<byte[], Long> copyOfWritten() {
             return new TreeMap<>(written);
         }
@@ -228,7 +247,7 @@ final class IndexVerifier {
         private synchronized void onChecked(Map<byte[], Long> checked) {
             checked.forEach((key, position) ->
                     writtenBytes -= written.remove(key, position) ? key.length + Rows.OVERHEAD_BYTES : 0);
-            isTrusted = written.isEmpty();
+            isTrusted = written.isEmpty() && !hasOverflowed;
         }
     }
 }
