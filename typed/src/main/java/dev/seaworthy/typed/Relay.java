@@ -54,9 +54,9 @@ public final class Relay {
     }
 
     /**
-     * The same relay with the handler of an outbox.
+     * The same relay with the handler of an outbox. A {@link Retired} one needs its handler until it is empty.
      *
-     * @throws IllegalArgumentException if the outbox is not part of the service
+     * @throws IllegalArgumentException if the service neither has nor retires the outbox
      */
     public <M> Relay to(Outbox<M> outbox, Handler<? super M> handler) {
         Function<String, M> decoder = definition.decoderOf(outbox);

@@ -94,6 +94,23 @@ class GrowthLimitTest {
     }
 
     @Test
+    void failedTimerWaitsWhileThereIsNoRoomToParkIt() throws Exception {
+        ServiceClient<Runnable> client = ServiceClient.of(Runnable.class, driver);
+        command(GrowthLimitTest::schedule);
+        code = _ -> {
+            throw new IllegalStateException("x".repeat(1_000));
+        };
+        leave(0, MUCH, MUCH, false);
+        driver.fire("t");
+        assertEquals(List.of(), client.parkedTimers());
+        assertEquals(Duration.ofMillis(100), driver.delays.get("t"));
+
+        leave(MUCH, MUCH, MUCH, false);
+        driver.fire("t");
+        assertEquals(1, client.parkedTimers().size());
+    }
+
+    @Test
     void fullOutboxesStopOnlyTheCallsThatSend() {
         leave(MUCH, MUCH, 0, false);
         assertPostponed("the outboxes", () -> command(tx -> tx.send(MAILS, "tea")));

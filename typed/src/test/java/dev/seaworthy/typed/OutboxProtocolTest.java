@@ -7,14 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.runtime.OutboxAdministration;
 import dev.seaworthy.typed.runtime.OutboxAdministration.Channel;
 import dev.seaworthy.typed.runtime.OutboxAdministration.Message;
+import dev.seaworthy.typed.runtime.StateInspector;
+import dev.seaworthy.typed.store.RowCursor;
+import dev.seaworthy.typed.store.Rows;
+import dev.seaworthy.typed.store.State;
+import dev.seaworthy.typed.store.TableDatabase;
+import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a group answers to a relay. */
 class OutboxProtocolTest {
@@ -95,19 +105,55 @@ class OutboxProtocolTest {
         assertThrows(RejectedException.class, () -> relay.$acknowledge(MAILS, Long.MAX_VALUE, false));
     }
 
+    /** The groups of a service reach its next version at different times. */
     @Test
-    void retiredOutboxIsDeleted() throws Exception {
+    void retiredOutboxStillDeliversAndReceivesEachMessageOnce() throws Exception {
         receive(1, false);
-        InMemoryStateMachine next = Service.<WithoutOutboxes>of(WithoutOutboxes.class, tx -> rejects -> 0)
+        InMemoryStateMachine next = Service.<WithoutOutboxes>of(
+                        WithoutOutboxes.class, tx -> rejects -> tx.nextId("count"))
                 .inMemory();
         next.restore(new ByteArrayInputStream(driver.snapshot()));
         driver.machine = next;
         driver.clusterVersion = 2;
-
         driver.fire(Evaluator.UPGRADE_TIMER);
-        assertTrue(new String(driver.snapshot(), UTF_8).contains("greetings"));
-        driver.fire("$deleteRows #outbox:mails");
+
+        assertEquals(List.of(true, true), List.of(receive(1, false), receive(2, false)));
+        assertEquals(3, driver.client(Counter.class).count(false));
+        assertEquals(List.of(), driver.effects);
+        assertEquals(List.of(MAILS), relay.$channels());
+        assertEquals("\"greetings\"", relay.$messages(MAILS).getFirst().json());
+        assertTrue(Evaluator.of(next).statistics().outboxBytes().get("mails") > 0);
+
+        relay.$acknowledge(MAILS, Long.MAX_VALUE, false);
 
         assertFalse(new String(driver.snapshot(), UTF_8).contains("greetings"));
+    }
+
+    /** A scan on disk ends only at a row that exists, and steps over all removed rows before it. */
+    @Test
+    void aRowSeparatesTheHeadsFromTheDeliveredMessages(@TempDir Path home) throws Exception {
+        DurableStateMachine database =
+                Service.of(Counter.class, Rules::new).onDisk().open(home);
+        driver.machine = database;
+        driver.client(Counter.class).count(false);
+        relay.$acknowledge(MAILS, Long.MAX_VALUE, false);
+        assertEquals(List.of(), relay.$channels());
+        database.close();
+
+        TableDatabase stored = TableDatabase.open(home, new WriteBufferBudget(1 << 20));
+        try (var view = stored.snapshot()) {
+            State state = State.of(view);
+            byte[] prefix = "#outbox:mails\0".getBytes(UTF_8);
+            RowCursor rows = state.rows().scan(prefix, Rows.endOf(prefix), true);
+            assertEquals("{\"id\":0,\"rejections\":0}", new String(rows.next().getValue(), UTF_8));
+            assertEquals(
+                    1,
+                    StateInspector.of(state)
+                            .scan(Json.object("outbox", "mails"), true)
+                            .items()
+                            .size());
+        } finally {
+            stored.close();
+        }
     }
 }

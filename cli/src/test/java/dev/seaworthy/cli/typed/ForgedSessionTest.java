@@ -13,6 +13,7 @@ import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.TableAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -38,8 +39,9 @@ class ForgedSessionTest {
 
     @Test
     void onlyItsCallerGetsARetainedReplyAlsoFromAnotherLeader() throws Exception {
-        Service<Vault> service =
-                Service.of(Vault.class, tx -> () -> "secret of " + tx.caller().orElseThrow());
+        Service<Vault> service = Service.of(
+                        Vault.class, tx -> () -> "secret of " + tx.caller().orElseThrow())
+                .withTableAccess(TableAccess.READ);
         try (Deployment cluster = new Deployment(Deployment.Kind.MEMBERS_ON_DISK, home, 3, service)) {
             cluster.enableUsers();
             Shell.run(("user grant-role bob state-machine --user=root:secret --timeout=2m --endpoints="
@@ -52,9 +54,13 @@ class ForgedSessionTest {
                 try (KvClient client = connect(cluster, user)) {
                     requests.put(user, firstCommandOfNewSession(client));
                     replies.put(user, execute(client, requests.get(user)).getResult());
-                    assertTrue(replies.get(user).toStringUtf8().contains("secret of " + user));
+                    assertTrue(replies.get(user).toStringUtf8().endsWith("secret of " + user + "\"]"));
                 }
             }
+            Deployment.await(() -> cluster.operate("calls", "--json", "--user=root:secret")
+                    .expect(0)
+                    .out()
+                    .contains("secret of ann"));
 
             cluster.restartAll();
 
@@ -72,10 +78,6 @@ class ForgedSessionTest {
                     });
                 }
             }
-            assertTrue(cluster.operate("calls", "--user=root:secret")
-                    .expect(0)
-                    .out()
-                    .contains("secret of ann"));
         }
     }
 

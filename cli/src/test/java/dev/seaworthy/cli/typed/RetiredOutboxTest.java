@@ -2,12 +2,14 @@ package dev.seaworthy.cli.typed;
 
 import static dev.seaworthy.cli.typed.Deployment.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.Relay;
 import dev.seaworthy.typed.Retired;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Version;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +31,7 @@ class RetiredOutboxTest {
     interface Next extends Shop {}
 
     @Test
-    void versionRisesOnlyWhenTheRetiredOutboxIsEmpty(@TempDir Path home) throws Exception {
+    void newCodeDeliversWhatWasSentBeforeTheOutboxWasRetired(@TempDir Path home) throws Exception {
         Service<Shop> first = Service.of(
                 Shop.class,
                 tx -> () -> {
@@ -43,20 +45,18 @@ class RetiredOutboxTest {
             shop.order();
             member.service = second;
             member.restartAll();
-            await(() -> shop.order() == 2 || MetricsPage.count(member.clientAddress(1), "$upgraded", "postponed") > 0);
-            assertEquals(1, shop.order());
-
-            member.service = first;
-            member.restartAll();
-            CompletableFuture<String> delivered = new CompletableFuture<>();
-            member.addRelay(Relay.of(first).to(MAILS, (_, mail) -> delivered.complete(mail)));
-            assertEquals("tea", delivered.get());
-            await(() -> MetricsPage.valueOf(member.clientAddress(1), "seaworthy_service_outbox_bytes{outbox=\"mails\"}")
-                    == 0);
-
-            member.service = second;
-            member.restartAll();
             await(() -> shop.order() == 2);
+            String metric = "seaworthy_service_outbox_bytes{outbox=\"mails\"}";
+            assertTrue(MetricsPage.valueOf(member.clientAddress(1), metric) > 0);
+            Path export = home.resolve("export");
+            member.operate("export", export).expect(0);
+            assertTrue(Files.readString(export).contains("tea"));
+
+            CompletableFuture<String> delivered = new CompletableFuture<>();
+            member.addRelay(Relay.of(second).to(MAILS, (_, mail) -> delivered.complete(mail)));
+
+            assertEquals("tea", delivered.get());
+            await(() -> MetricsPage.valueOf(member.clientAddress(1), metric) == 0);
         }
     }
 }

@@ -14,7 +14,7 @@ public final class ApplicationRuntime {
     public static List<ReplicaExtension> extensions(
             HostedApplication application, CommandPrefix prefix, LongSupplier epochMillis, EvaluationPorts ports) {
         List<ReplicaExtension> all = new ArrayList<>(application.extensions(prefix, ports));
-        VersionNegotiator versions = new VersionNegotiator(application, prefix, ports.listener());
+        VersionNegotiator versions = new VersionNegotiator(application, prefix);
         CommandStamper stamper = new CommandStamper(application, prefix, epochMillis);
         all.add(new TimerScheduler(application, prefix));
         all.add(versions);

@@ -217,23 +217,27 @@ final class OutcomeAppender {
             host.probe(EvaluationProbe.VOID_ENTRY);
             owner.onVoid(call);
         } else if (call.listener != null) {
-            call.listener.onOutcome(withoutAnswerOfAnother(call, outcome));
+            call.listener.onOutcome(asSeenBySender(call, outcome));
         }
     }
 
     /** For a sender that meets another one's answer, the session has ended: its own command was not executed. */
-    private ProposalOutcome withoutAnswerOfAnother(QueuedCall call, ProposalOutcome outcome) {
-        if (call.execute != null
-                && application.view().hasOutcomes()
-                && outcome instanceof ProposalOutcome.Committed it) {
-            SessionReply reply = SessionReply.decode(it.result());
-            if (reply.status() == SessionReply.Status.REPEATED
-                    && !application.evaluator().isAnswerFor(call.sender, reply.result())) {
-                SessionReply expired = new SessionReply(SessionReply.Status.EXPIRED, 0, 0, new byte[0]);
-                return new ProposalOutcome.Committed(it.id(), expired.encode());
-            }
+    private ProposalOutcome asSeenBySender(QueuedCall call, ProposalOutcome outcome) {
+        if (call.execute == null
+                || !application.view().hasOutcomes()
+                || !(outcome instanceof ProposalOutcome.Committed committed)) {
+            return outcome;
         }
-        return outcome;
+        SessionReply reply = SessionReply.decode(committed.result());
+        if (!reply.isAnswered() || reply.status() == SessionReply.Status.APPLIED && !call.sender.isRestricted()) {
+            return outcome;
+        }
+        SessionReply seen = application
+                .evaluator()
+                .answerFor(call.sender, reply.result())
+                .map(answer -> new SessionReply(reply.status(), 0, 0, answer))
+                .orElseGet(() -> new SessionReply(SessionReply.Status.EXPIRED, 0, 0, new byte[0]));
+        return new ProposalOutcome.Committed(committed.id(), seen.encode());
     }
 
     /** Ends a call that is not in the log, or only as a void entry. */

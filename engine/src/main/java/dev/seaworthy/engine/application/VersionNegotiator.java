@@ -2,9 +2,7 @@ package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.EvaluationProbe;
-import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -14,7 +12,6 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Raises the cluster's version of the application to the newest one that all members support. While the leader's code
@@ -29,16 +26,16 @@ import java.util.Optional;
  * them.
  */
 final class VersionNegotiator implements ReplicaExtension {
-    private record Support(int version, boolean hasOutcomes) {}
+    /** @param postponesCalls false for release 0.6.0, which gives up timers that would have to wait */
+    private record Support(int version, boolean hasOutcomes, boolean postponesCalls) {}
 
-    private static final Support NONE = new Support(0, false);
+    private static final Support NONE = new Support(0, false, false);
 
     /** In election timeouts. A transfer blocks commands, and a priority or a host's balance may undo it. */
     private static final int HANDOVER_PAUSE_TIMEOUTS = 10;
 
     private final HostedApplication application;
     private final CommandPrefix prefix;
-    private final EvaluationListener listener;
     private final Map<Member, Support> replies = new LinkedHashMap<>();
     private ExtensionHost host;
     private long round;
@@ -67,10 +64,9 @@ final class VersionNegotiator implements ReplicaExtension {
 
     private long nextHandoverNanos;
 
-    VersionNegotiator(HostedApplication application, CommandPrefix prefix, EvaluationListener listener) {
+    VersionNegotiator(HostedApplication application, CommandPrefix prefix) {
         this.application = application;
         this.prefix = prefix;
-        this.listener = listener;
     }
 
     @Override
@@ -136,7 +132,8 @@ final class VersionNegotiator implements ReplicaExtension {
                 host.send(member, ExtensionMessage.VERSION_REQUEST, out -> out.writeLong(round));
             }
         }
-        onReply(host.core().self(), new Support(application.supportedVersion(), application.evaluator() != null));
+        boolean evaluates = application.evaluator() != null;
+        onReply(host.core().self(), new Support(application.supportedVersion(), evaluates, evaluates));
     }
 
     private boolean isDurable() {
@@ -152,7 +149,8 @@ final class VersionNegotiator implements ReplicaExtension {
                 out.writeInt(application.supportedVersion());
                 out.writeBoolean(isDurable());
                 if (application.evaluator() != null) {
-                    // Older releases neither send nor read this.
+                    // Older releases neither send nor read these.
+                    out.writeBoolean(true);
                     out.writeBoolean(true);
                 }
             });
@@ -160,11 +158,15 @@ final class VersionNegotiator implements ReplicaExtension {
             int version = body.readInt();
             // An upgrade may be the first command, which requires that all members store the state in the same way.
             boolean isSameKind = body.readBoolean() == isDurable();
-            onReply(from, isSameKind ? new Support(version, body.available() > 0 && body.readBoolean()) : NONE);
+            onReply(from, isSameKind ? new Support(version, readFlag(body), readFlag(body)) : NONE);
         }
     }
 
-    /** This leader has postponed a call while its code is newer than the cluster's version. */
+    private static boolean readFlag(DataInputStream body) throws IOException {
+        return body.available() > 0 && body.readBoolean();
+    }
+
+    /** This leader has postponed a call that the code of the cluster's version could run. */
     void onCallPostponed() {
         postponedTerm = host.core().term();
     }
@@ -173,6 +175,7 @@ final class VersionNegotiator implements ReplicaExtension {
         if (postponedTerm == host.core().term()
                 && host.now() >= nextHandoverNanos
                 && support.version() == application.view().version()
+                && support.postponesCalls()
                 && host.core().configuration().isVoter(member)) {
             postponedTerm = 0;
             nextHandoverNanos =
@@ -234,13 +237,6 @@ final class VersionNegotiator implements ReplicaExtension {
     }
 
     private void upgradeTo(int version) {
-        Optional<String> objection =
-                Optional.ofNullable(application.evaluator()).flatMap(it -> it.objectionToUpgrade(version));
-        if (objection.isPresent()) {
-            listener.onPostponed(Evaluator.UPGRADE_TIMER, objection.get());
-            listener.onCall(Evaluator.UPGRADE_TIMER).accept(EvaluationListener.Ending.POSTPONED);
-            return;
-        }
         host.replica().propose(prefix.add(new ApplicationCommand.Upgrade(version).encode()), outcome -> {});
     }
 

@@ -43,11 +43,6 @@ public interface Evaluator {
         return StateStatistics.NONE;
     }
 
-    /** The reason if the cluster must not move to this version yet, because the applied state would lose data. */
-    default Optional<String> objectionToUpgrade(int version) {
-        return Optional.empty();
-    }
-
     /** What the rows of the applied state take of the heap. */
     default HeapUsage heapUsage() {
         return HeapUsage.NONE;
@@ -66,9 +61,12 @@ public interface Evaluator {
         return null;
     }
 
-    /** Whether this sender may get an answer that a session has retained. */
-    default boolean isAnswerFor(Principal sender, byte[] answer) {
-        return true;
+    /**
+     * What a sender gets of an answer as a session stores it; empty if that is another sender's. The new answer to a
+     * sender that is not restricted needs no such call.
+     */
+    default Optional<byte[]> answerFor(Principal sender, byte[] stored) {
+        return Optional.of(stored);
     }
 
     /** For how long a call may run without {@linkplain Task#progress progress}. */

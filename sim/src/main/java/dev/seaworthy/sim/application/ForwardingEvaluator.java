@@ -104,8 +104,8 @@ public class ForwardingEvaluator implements Evaluator {
     }
 
     @Override
-    public boolean isAnswerFor(Principal sender, byte[] answer) {
-        return inner.isAnswerFor(sender, answer);
+    public Optional<byte[]> answerFor(Principal sender, byte[] stored) {
+        return inner.answerFor(sender, stored);
     }
 
     @Override

@@ -148,7 +148,8 @@ public final class Schema {
 
     private List<String> namesAfter(String prefix, int dots) {
         return items.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
-                .filter(it -> !it.getValue().isRetired())
+                // A retired outbox keeps its rows.
+                .filter(it -> !it.getValue().isRetired() || prefix.equals("outbox "))
                 .map(it -> it.getKey().substring(prefix.length()))
                 .filter(name -> name.chars().filter(it -> it == '.').count() == dots)
                 .toList();

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -181,7 +182,10 @@ public final class OutboxRelay implements OutboxListener {
         CompletableFuture<Object> done = new CompletableFuture<>();
         threads.handlers.execute(() -> {
             try {
-                destinations.get(delivery.channel().outbox()).deliver(delivery.message());
+                Objects.requireNonNull(
+                                destinations.get(delivery.channel().outbox()),
+                                "a retired outbox needs its handler until it is empty: add it with Relay.to")
+                        .deliver(delivery.message());
                 done.complete(true);
             } catch (Exception | Error e) {
                 done.completeExceptionally(e);

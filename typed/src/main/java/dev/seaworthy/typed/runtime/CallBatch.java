@@ -5,6 +5,7 @@ import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.evaluation.Principal;
+import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
 import java.time.Duration;
@@ -41,13 +42,14 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
     /** Whether the next outcome may have to begin a background task. The version does not change during a batch. */
     private boolean checksTasks;
 
-    private volatile boolean awaitsUpgrade;
+    /** What the next outcome has to raise all sequences to; 0 if that is done, or if no restore has lost ids. */
+    private long idFloor;
 
     CallBatch(ServiceEvaluator evaluator, Evaluator.Basis basis, EvaluationListener listener) {
         super(evaluator, listener);
         this.basis = basis;
         growth = new GrowthLimit(basis.headroom());
-        control.idFloor = Renumbering.idFloorIn(basis.term());
+        idFloor = Renumbering.idFloorIn(basis.term());
         schemas = evaluator.dispatcher().schemas;
         checksTasks = definition.hasBackgroundTasks();
         offersSchema = !schemas.toStamp(basis.version()).isEmpty();
@@ -78,7 +80,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
 
     @Override
     public boolean awaitsUpgrade() {
-        return awaitsUpgrade;
+        return control.awaitsVersion && !definition.retiresIndexAfter(basis.version());
     }
 
     @Override
@@ -146,14 +148,14 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             state = result.state();
             changes.putAll(result.changes());
             if (result.isPostponed()) {
-                awaitsUpgrade = basis.version() < definition.contract.version();
                 // The call may be waiting for their memory, and only new keys would delete them otherwise.
                 write(tx -> new IdempotencyKeys(definition.options.keyRetention(), tx).deleteExpired());
             }
             if (timer != null && contained.mustBeRepeated(result)) {
                 write(this::postponeTimer);
             } else if (timer != null && contained.failure != null) {
-                write(tx -> new ParkedTimers(tx).park(contained.failure, request));
+                Consumer<OpenTransaction> park = tx -> new ParkedTimers(tx).park(contained.failure, request);
+                write(hasRoomFor(park) ? park : this::postponeTimer);
             }
             byte[] reply = incoming == null ? result.reply() : consume(contained, result);
             state = new State(state.rows(), isEarly ? 0 : state.position(), state.version(), state.epochMillis());
@@ -176,6 +178,13 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
             growth.add(first, state.rows(), outcome);
             replica.outcomes.onEvaluated(outcome);
             return bytes;
+        }
+
+        private boolean hasRoomFor(Consumer<OpenTransaction> writer) {
+            OpenTransaction tx = newTransaction();
+            writer.accept(tx);
+            State after = state.with(tx.rows());
+            return objectionTo(new Execution.Result(after, null, List.of(), tx.changes, 0, null, null)) == null;
         }
 
         /** The timer keeps its row, and so the time at which it was due. */
@@ -221,6 +230,11 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     state.position() + 1,
                     Math.max(state.version(), basis.version()),
                     Dispatcher.timeFrom(earliestMillis, basis.epochMillis()));
+            // Suspending and resuming keep the digest, by which an operator verifies a restored copy.
+            if (idFloor > 0 && !Decoder.firstStringOf(request).equals("$suspend")) {
+                write(tx -> new Counters(tx).raise(Counters.RESTORED, idFloor));
+                idFloor = 0;
+            }
             if (checksTasks) {
                 checksTasks = false;
                 write(tx -> new BackgroundTasks(definition, tx).beginNew());

@@ -30,8 +30,8 @@ class CallControl {
         }
     };
 
-    /** Every new id must be above this one, because a history that a restore has lost may have issued it. */
-    long idFloor;
+    /** Whether a call was postponed because the cluster has not reached the version of this code. */
+    volatile boolean awaitsVersion;
 
     private final AtomicLong progress = new AtomicLong();
     private volatile boolean cancelled;

@@ -133,6 +133,7 @@ final class ContainedCall {
         }
         int needed = versionNeededBy(decoded, state);
         if (needed > state.version()) {
+            control.awaitsVersion = true;
             return Execution.Result.postponed(state, Failures.needsVersion("this call", needed, state.version()));
         }
         Execution.Result result =

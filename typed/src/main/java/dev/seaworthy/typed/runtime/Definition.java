@@ -49,7 +49,7 @@ public final class Definition {
     final String schemaText;
     final boolean retiresParts;
 
-    /** By the retired tables, indexes and outboxes, under the names with which their rows are stored, the versions. */
+    /** By the retired tables and indexes, under the names with which their rows are stored, the versions. */
     final Map<String, Integer> retiredRows = new TreeMap<>();
 
     final Set<String> retiredCommands = new HashSet<>();
@@ -59,7 +59,11 @@ public final class Definition {
     final StuckCalls stuckCalls = new StuckCalls();
     final ConcurrencyLimit concurrency = new ConcurrencyLimit();
     final Map<Declaration, IndexFormat<?, ?, ?>> indexes = new LinkedHashMap<>();
+
+    /** Also the retired ones, whose last messages must still be delivered, and received once. */
     final Map<String, OutboxFormat> outboxes = new TreeMap<>();
+
+    private final Set<String> retiredOutboxes = new HashSet<>();
     private final List<Declaration> others;
     private final Map<Declaration, TableFormat<?, ?>> tables = new LinkedHashMap<>();
     private final Map<Declaration, ValueFormat<?>> topics = new LinkedHashMap<>();
@@ -90,7 +94,7 @@ public final class Definition {
         Stream.of(contract.type().getAnnotationsByType(Retired.class)).forEach(this::retire);
         schemaText = schema.toString();
         retiresParts = schema.lastRetirement() > 0;
-        gauges = new Gauges.Layout(schema, retiredRows);
+        gauges = new Gauges.Layout(schema);
     }
 
     private void retire(Retired part) {
@@ -113,8 +117,14 @@ public final class Definition {
         } else if (name.group("index") != null) {
             retiredRows.put("#" + name.group("index"), part.since());
         } else if (name.group("outbox") != null) {
-            retiredRows.put(OutboxFormat.TABLE_PREFIX + name.group("outbox"), part.since());
+            retiredOutboxes.add(name.group("outbox"));
+            outboxes.put(name.group("outbox"), new OutboxFormat(GroupOutbox.of(name.group("outbox"), contract.type())));
         }
+    }
+
+    /** Whether the code of this version would have to fill an index again, after this code has led. */
+    boolean retiresIndexAfter(int version) {
+        return retiredRows.entrySet().stream().anyMatch(it -> it.getKey().startsWith("#") && it.getValue() > version);
     }
 
     boolean hasBackgroundTasks() {
@@ -171,12 +181,16 @@ public final class Definition {
         outboxes.get(outbox.name()).describe(schema);
     }
 
+    /** Those that are not retired. */
     public List<Declaration> outboxes() {
-        return outboxes.values().stream().map(it -> it.declaration).toList();
+        return outboxes.values().stream()
+                .map(it -> it.declaration)
+                .filter(it -> !retiredOutboxes.contains(it.name()))
+                .toList();
     }
 
     OutboxFormat formatOfOutbox(Declaration outbox) {
-        OutboxFormat format = outboxes.get(outbox.name());
+        OutboxFormat format = retiredOutboxes.contains(outbox.name()) ? null : outboxes.get(outbox.name());
         return requireDeclared(format != null && format.declaration.equals(outbox) ? format : null, outbox);
     }
 
@@ -192,7 +206,8 @@ public final class Definition {
     /** What reads the JSON of an outbox's messages. */
     @SuppressWarnings("unchecked") // the format was made for this outbox
     public <M> Function<String, M> decoderOf(Outbox<M> outbox) {
-        ValueFormat<?> format = formatOfOutbox(outbox).payloads;
+        ValueFormat<?> format =
+                (retiredOutboxes.contains(outbox.name()) ? new OutboxFormat(outbox) : formatOfOutbox(outbox)).payloads;
         return json -> (M) format.decode(json.getBytes(StandardCharsets.UTF_8), Decoder.ANY_VERSION);
     }
 

@@ -9,7 +9,6 @@ import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -34,19 +33,7 @@ final class Gauges {
         private final int suspended = add(State.SUSPENDED_KEY);
         private final int parked = add(PARKED_KEY);
 
-        /** By the names of the retired outboxes. */
-        private final Map<String, RetiredOutbox> retired = new TreeMap<>();
-
-        private record RetiredOutbox(int slot, int since) {}
-
-        /** @param retiredRows see {@link Definition#retiredRows} */
-        Layout(Schema schema, Map<String, Integer> retiredRows) {
-            retiredRows.forEach((table, since) -> {
-                if (table.startsWith(OutboxFormat.TABLE_PREFIX)) {
-                    String name = table.substring(OutboxFormat.TABLE_PREFIX.length());
-                    retired.put(name, new RetiredOutbox(add(OutboxFormat.sizeKeyOf(name)), since));
-                }
-            });
+        Layout(Schema schema) {
             schema.namesOf("table").forEach(it -> tables.put(it, add(TableFormat.SIZES.encodeKey(it))));
             schema.namesOf("outbox").forEach(it -> outboxes.put(it, add(OutboxFormat.sizeKeyOf(it))));
         }
@@ -86,15 +73,6 @@ final class Gauges {
             ofOutboxes += numberOf(values.get(slot));
         }
         return new HeapUsage(bytes, Math.min(bytes, ofOutboxes));
-    }
-
-    /** A retired outbox whose undelivered messages this version would delete. */
-    Optional<String> outboxLostIn(int version) {
-        return layout.retired.entrySet().stream()
-                .filter(it -> it.getValue().since() <= version
-                        && numberOf(values.get(it.getValue().slot())) > 0)
-                .map(Map.Entry::getKey)
-                .findFirst();
     }
 
     boolean isSuspended() {

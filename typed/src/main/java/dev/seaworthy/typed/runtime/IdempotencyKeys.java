@@ -162,12 +162,11 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
         tx.write(REPLIES.encodeKey(key), row);
         tx.write(expiryKey, EXPIRIES.values.encode(bytes, 1));
         head().onAdded(expiryKey);
-        tx.update(TOTAL, "", total -> total + bytes);
+        new Counters(tx).add(TOTAL, "", bytes);
     }
 
     private void delete(Expiry expiry) {
-        long bytes = tx.get(EXPIRIES, expiry).orElse(0L);
-        tx.update(TOTAL, "", total -> total - bytes);
+        new Counters(tx).add(TOTAL, "", -tx.get(EXPIRIES, expiry).orElse(0L));
         tx.write(EXPIRIES.encodeKey(expiry), null);
         tx.write(REPLIES.encodeKey(expiry.key()), null);
     }

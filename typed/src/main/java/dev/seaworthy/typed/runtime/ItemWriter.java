@@ -47,7 +47,7 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
         } else if (request.has("value")) {
             Map<String, Long> numbers = KeyNumbers.of(table.table.name(), request.get("key"));
             if (request.has("sequence")) {
-                numbers.values().forEach(it -> raise(request.get("sequence", String.class), it));
+                numbers.values().forEach(it -> new Counters(tx).raise(request.get("sequence", String.class), it));
             }
             boolean isOpen = before == null && !request.has("sequence") && !request.is("noSequence");
             Map<String, Long> passed = isOpen && !numbers.isEmpty() ? numbersOfLastRow(table) : numbers;
@@ -77,11 +77,6 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
         }
     }
 
-    /** Never lowers it, because an id that the service has handed out must not come again. */
-    private void raise(String sequence, long id) {
-        tx.update(TableFormat.SEQUENCES, sequence, last -> Math.max(last, id));
-    }
-
     /** Returns the keys of the pairs that no other item may write. */
     List<byte[]> write(Json item) {
         Fields fields = new Fields("the item", item);
@@ -89,7 +84,7 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
             return put(tableOf(fields), fields.allowOnly("table", "key", "value", "indexKey"));
         } else if (fields.has("sequence")) {
             String name = fields.allowOnly("sequence", "value").get("sequence", String.class);
-            raise(name, fields.get("value", Long.class));
+            new Counters(tx).raise(name, fields.get("value", Long.class));
             return List.of(TableFormat.SEQUENCES.encodeKey(name));
         } else if (fields.has("timer")) {
             return writeTimer(fields);

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /** Collects the changes of one call, without touching the state that it began with. Not thread safe. */
@@ -89,6 +88,12 @@ final class OpenTransaction implements Transaction {
         return e;
     }
 
+    /** The same for a part that the cluster's version lacks. */
+    private RuntimeException untilUpgrade(String reason) {
+        guard.control.awaitsVersion = true;
+        return temporary(new RejectedException(reason));
+    }
+
     /** Why the call has to be repeated later; empty if it need not. */
     Optional<String> postponement() {
         return Optional.ofNullable(isReplicated ? null : temporary).map(Exception::getMessage);
@@ -101,7 +106,7 @@ final class OpenTransaction implements Transaction {
      */
     boolean requireVersion(int since, String kind, String name) {
         if (since > version && !isReplicated) {
-            throw temporary(new RejectedException(Failures.needsVersion(kind + name, since, version)));
+            throw untilUpgrade(Failures.needsVersion(kind + name, since, version));
         }
         return since <= version;
     }
@@ -186,8 +191,10 @@ final class OpenTransaction implements Transaction {
 
     RuntimeException notReady(IndexFormat<?, ?, ?> format) {
         int since = format.index.since();
-        return temporary(new RejectedException("the index " + format.name + " is not ready: try again when "
-                + (since > version ? "all members have version " + since + ", and it is filled" : "it is filled")));
+        String reason = "the index " + format.name + " is not ready: try again when ";
+        return since > version
+                ? untilUpgrade(reason + "all members have version " + since + ", and it is filled")
+                : temporary(new RejectedException(reason + "it is filled"));
     }
 
     @Override
@@ -237,7 +244,7 @@ final class OpenTransaction implements Transaction {
             if (!isCurrent) {
                 var _ = encode(format.keysAsValues, key);
             }
-            update(TableFormat.SIZES, format.table.name(), size -> size + 1);
+            new Counters(this).add(TableFormat.SIZES, format.table.name(), 1);
         }
         ofIndexes.forEach(OpenIndex.Change::apply);
         return null;
@@ -291,21 +298,14 @@ final class OpenTransaction implements Transaction {
     <K> boolean replace(TableFormat<K, ?> format, K key, byte[] row) {
         boolean existed = write(format.encodeKey(key), row);
         if (existed != (row != null)) {
-            update(TableFormat.SIZES, format.table.name(), size -> existed ? size - 1 : size + 1);
+            new Counters(this).add(TableFormat.SIZES, format.table.name(), existed ? -1 : 1);
         }
         return existed;
     }
 
     @Override
     public long nextId(String sequence) {
-        long floor = guard.control.idFloor;
-        return inCommand("nextId", () -> update(TableFormat.SEQUENCES, sequence, last -> Math.max(last, floor) + 1));
-    }
-
-    long update(TableFormat<String, Long> counters, String name, LongUnaryOperator change) {
-        long value = change.applyAsLong(get(counters, name).orElse(0L));
-        write(counters.encodeKey(name), counters.values.encode(value, version));
-        return value;
+        return inCommand("nextId", () -> new Counters(this).nextId(sequence));
     }
 
     byte[] read(byte[] key) {
@@ -463,8 +463,8 @@ final class OpenTransaction implements Transaction {
     private OutboxFormat requireAdded(Declaration outbox) {
         OutboxFormat format = inCommand("send", () -> definition.formatOfOutbox(outbox));
         if (outbox.since() > version) {
-            throw temporary(new RejectedException("the outbox " + outbox.name() + " needs version " + outbox.since()
-                    + ": try again when all members are upgraded"));
+            throw untilUpgrade("the outbox " + outbox.name() + " needs version " + outbox.since()
+                    + ": try again when all members are upgraded");
         }
         return format;
     }

@@ -35,6 +35,10 @@ final class OutboxFormat {
     record Stored(OutboxAdministration.Message message, String ifRejected) {}
 
     static final RowKey SIZE = new RowKey(Part.BYTES, 0, 0);
+
+    /** On disk, this row ends a scan of the heads, which would otherwise step over all removed messages. */
+    static final RowKey AFTER_HEADS = new RowKey(Part.SENDERS, 0, 1);
+
     static final ValueFormat<RowKey> KEYS = ValueFormat.of(RowKey.class, "the field key");
 
     final Declaration declaration;

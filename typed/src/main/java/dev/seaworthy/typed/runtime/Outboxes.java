@@ -112,9 +112,9 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         return tx.read(State.SUSPENDED_KEY) != null;
     }
 
-    /** Null for the size, which follows from the messages. */
+    /** Null for the rows that follow from the others. */
     static Json itemOf(String outbox, RowKey key, byte[] value) {
-        return key.part() == Part.BYTES
+        return key.part() == Part.BYTES || key.equals(OutboxFormat.AFTER_HEADS)
                 ? null
                 : Json.object(
                         "outbox", outbox,
@@ -168,6 +168,11 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         requireRelay();
         OutboxFormat outbox = formatOf(channel);
         long group = channel.group();
+        if (tx.rows().base() != null
+                && !tx.isReplicated
+                && tx.get(outbox.senders, OutboxFormat.AFTER_HEADS).isEmpty()) {
+            put(outbox.senders, OutboxFormat.AFTER_HEADS, new Sender(0, 0));
+        }
         firstOf(channel).takeWhile(it -> it.message().id() <= id).forEach(stored -> {
             long removed = stored.message().id();
             tx.write(outbox.messages.encodeKey(new RowKey(Part.MESSAGES, group, removed)), null);

@@ -70,7 +70,7 @@ public record Reply(long position, String status, Object result, Exception failu
 
     /** The content in a reply without its position. */
     static byte[] contentOf(byte[] rest) {
-        return Arrays.copyOfRange(rest, endOfStatus(rest) + 2, ReplyOwner.lengthWithoutMark(rest) - 1);
+        return Arrays.copyOfRange(rest, endOfStatus(rest) + 2, ReplyOwner.endOfContent(rest));
     }
 
     private static int endOfStatus(byte[] rest) {

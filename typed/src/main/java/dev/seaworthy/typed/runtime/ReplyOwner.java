@@ -4,11 +4,12 @@ import dev.seaworthy.engine.evaluation.Principal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Records whose command a reply answers. Sessions retain replies, and any client can guess the number of a session. The
- * reply to a restricted sender therefore ends with 64 bits of the SHA-256 of its name. They are written as spaces and
- * tabs, which every reader of JSON skips. Stateless.
+ * reply to a restricted sender therefore has 64 bits of the SHA-256 of its name before its closing bracket. They are
+ * written as spaces and tabs, which every reader of JSON skips. Stateless.
  */
 final class ReplyOwner {
     private static final byte[] NONE = {};
@@ -21,18 +22,26 @@ final class ReplyOwner {
         return mark.length == 0
                 ? reply
                 : ByteBuffer.allocate(reply.length + mark.length)
-                        .put(reply)
+                        .put(reply, 0, reply.length - 1)
                         .put(mark)
+                        .put((byte) ']')
                         .array();
     }
 
-    /** All senders that are not restricted count as the same one. */
-    static boolean is(Principal sender, byte[] reply) {
-        return Arrays.equals(markOf(sender), Arrays.copyOfRange(reply, lengthWithoutMark(reply), reply.length));
+    /** Empty if it is another sender's. All senders that are not restricted count as the same one. */
+    static Optional<byte[]> unmark(byte[] reply, Principal sender) {
+        int end = endOfContent(reply);
+        byte[] plain = Arrays.copyOf(reply, end + 1);
+        plain[end] = ']';
+        return Arrays.equals(markOf(sender), Arrays.copyOfRange(reply, end, reply.length - 1))
+                ? Optional.of(plain)
+                : Optional.empty();
     }
 
-    static int lengthWithoutMark(byte[] reply) {
-        return reply[reply.length - 1] == ']' ? reply.length : reply.length - Long.SIZE;
+    /** Where the mark begins, or else the closing bracket. */
+    static int endOfContent(byte[] reply) {
+        int bracket = reply.length - 1;
+        return reply[bracket - 1] == ' ' || reply[bracket - 1] == '\t' ? Math.max(0, bracket - Long.SIZE) : bracket;
     }
 
     private static byte[] markOf(Principal sender) {

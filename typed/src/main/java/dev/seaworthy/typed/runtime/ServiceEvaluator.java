@@ -51,16 +51,6 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
     }
 
     @Override
-    public Optional<String> objectionToUpgrade(int version) {
-        return dispatcher
-                .gauges
-                .outboxLostIn(version)
-                .map(outbox -> "version " + version + " retires the outbox " + outbox
-                        + ", which still has undelivered messages: let a member with the earlier code lead"
-                        + " until it has delivered them");
-    }
-
-    @Override
     public HeapUsage heapUsage() {
         return dispatcher.gauges.heapUsage();
     }
@@ -81,8 +71,8 @@ record ServiceEvaluator(Dispatcher dispatcher, Function<CallControl, StateView> 
     }
 
     @Override
-    public boolean isAnswerFor(Principal sender, byte[] answer) {
-        return ReplyOwner.is(sender, answer);
+    public Optional<byte[]> answerFor(Principal sender, byte[] stored) {
+        return ReplyOwner.unmark(stored, sender);
     }
 
     @Override
