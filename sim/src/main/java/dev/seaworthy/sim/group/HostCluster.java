@@ -63,6 +63,9 @@ public final class HostCluster implements ServedHosts {
     /** The group that the violation concerns. */
     public long violatedGroupId = NO_GROUP;
 
+    /** How often a host has begun a transfer to balance the leaders. */
+    long balancingTransfers;
+
     /** Formats the disks. Every group runs the subject's state machine. */
     public HostCluster(World world, Subject subject) {
         this.world = world;

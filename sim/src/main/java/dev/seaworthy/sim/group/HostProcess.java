@@ -349,6 +349,7 @@ public final class HostProcess implements HostObserver {
     @Override
     public void onProbe(HostProbe probe) {
         world.probes().hit(probe);
+        cluster.balancingTransfers += probe == HostProbe.LEADER_BALANCED ? 1 : 0;
         world.emit(() -> MachineEvent.ApplicationStep.ofProbe(machine.id, probe));
     }
 

@@ -2,12 +2,10 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.Disturbances;
-import dev.seaworthy.sim.world.ProbeHits;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
@@ -75,7 +73,7 @@ public record RemovedHostOracle(World world, HostCluster cluster) {
         long ofLiveGroups = cluster.liveGroups()
                 .mapToLong(group -> group.oracles.elections())
                 .sum();
-        return ofLiveGroups - world.probes().hits().getOrDefault(ProbeHits.nameOf(HostProbe.LEADER_BALANCED), 0L);
+        return ofLiveGroups - cluster.balancingTransfers;
     }
 
     /** The catalog's leader must refuse to remove a stopped host on which the majority of a group depends. */
