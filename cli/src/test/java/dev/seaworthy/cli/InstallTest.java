@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The installer, with archives of the form that a release has: the launcher and the jars of this build. */
 @Tag("e2e")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "installs a systemd service")
+@Tag("release")
 class InstallTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Debian's packages")
+@Tag("release")
 class PatroniTest {
     @TempDir
     Path home;

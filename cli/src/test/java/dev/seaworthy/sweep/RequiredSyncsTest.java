@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
  */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems make other calls")
+@Tag("release")
 class RequiredSyncsTest {
     private static final int NEVER = 1 << 19;
     private static final int SEEDS = 8;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 /** Shows that the sweeps notice a missing verification: each is removed from a copy of production's code in turn. */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems make other calls")
+@Tag("release")
 class RequiredVerificationsTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
     private static final int SEEDS_MAX = 120;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Texts longer than the window that is held in memory. */
+@Tag("release")
 class LongTextTest {
     private static final int WINDOW = 1 << 16;
     private static final String EVENTS = """

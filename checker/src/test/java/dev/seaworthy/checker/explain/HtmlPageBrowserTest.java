@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page in a real browser if there is one. Screenshots go to {@code target/pages}. */
 @Tag("e2e")
+@Tag("release")
 class HtmlPageBrowserTest {
     private static final Path SHOTS = Path.of("target", "pages");
 

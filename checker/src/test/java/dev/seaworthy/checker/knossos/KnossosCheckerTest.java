@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * histories, and killing an analysis that does not end.
  */
 @Tag("e2e")
+@Tag("release")
 class KnossosCheckerTest {
     private static final long TIME_MAX_MILLIS = 60_000;
     private static final String TWO_KEYS = """
@@ -66,7 +67,6 @@ class KnossosCheckerTest {
         assertTrue(replayed.isLinearizable(), replayed::toString);
     }
 
-    @Tag("release")
     @Test
     void aBadKeyIsNamedWithTheOperationThatFitsNowhere() throws IOException {
         String stale = TWO_KEYS + """
@@ -88,7 +88,6 @@ class KnossosCheckerTest {
         return operations.stream().map(Operation::index).toList();
     }
 
-    @Tag("release")
     @Test
     void readOfNilDoesNotMatchEveryValue() throws IOException {
         CheckResult result = check(KnossosAlgorithm.COMPETITION, """
@@ -120,7 +119,6 @@ class KnossosCheckerTest {
         assertTrue(!left, "a JVM is left");
     }
 
-    @Tag("release")
     @Test
     void knossosFailureGivesUnknown() throws IOException {
         CheckResult failed =
@@ -187,7 +185,6 @@ class KnossosCheckerTest {
         assertTrue(missing.getMessage().lines().count() == 1, missing.getMessage());
     }
 
-    @Tag("release")
     @Test
     void aMissingDependencyOfKnossosIsNamed(@TempDir Path folder) throws IOException {
         Files.createDirectory(folder.resolve("knossos"));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code seaworthy.knossos.classpath}; otherwise these tests are skipped with a message that says what to add.
  */
 @Tag("e2e")
+@Tag("release")
 class RealKnossosTest {
     private static final String PROPERTY = "seaworthy.knossos.classpath";
     private static final long TIME_MAX_MILLIS = 120_000;

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.docs;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.depth.DefaultCases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,11 +33,12 @@ class TutorialsTest {
     }
 
     static Stream<String> tutorials() throws IOException {
-        return Pages.all(ROOT).stream().filter(Pages::isTutorial);
+        return Pages.all(ROOT).stream().filter(Pages::isTutorial).sorted();
     }
 
     @ParameterizedTest
     @MethodSource("tutorials")
+    @DefaultCases(1)
     void everyStepDoesWhatThePageShows(String page, @TempDir Path temp) throws Exception {
         try (TutorialShell shell = new TutorialShell(Block.of(ROOT, page), installation, temp)) {
             int steps = assertTimeoutPreemptively(TIMEOUT, shell::follow);

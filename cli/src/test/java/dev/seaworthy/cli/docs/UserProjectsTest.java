@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("e2e")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
+@Tag("release")
 class UserProjectsTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
     private static final String RAFT_NODE = "docs/embedders/raft-node.md";

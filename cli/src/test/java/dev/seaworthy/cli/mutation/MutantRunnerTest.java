@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
+@Tag("release")
 class MutantRunnerTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
 
@@ -82,7 +83,6 @@ class MutantRunnerTest {
                 table::toString);
     }
 
-    @Tag("release")
     @Test
     void everyMutantOfTheProjectCompilesAndEveryEquivalentOneExists() throws Exception {
         List<Mutant> all = MutantBuild.draw(HOME, "", Integer.MAX_VALUE, 1);
@@ -105,7 +105,6 @@ class MutantRunnerTest {
         assertEquals(List.of(), MutantBuild.drawGuards(HOME, "RetryPolicy.forReconnect", 10, 1));
     }
 
-    @Tag("release")
     @Test
     void theSimulatorKillsMostOfASampleOfTheElections() {
         JsonNode mutants = mutants("--only", "Elections.", "--sample", "12", "--seeds", "6", "--jobs", "1", "--json")

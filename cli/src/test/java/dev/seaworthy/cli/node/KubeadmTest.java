@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("e2e")
 @Timeout(180)
+@Tag("release")
 class KubeadmTest {
     private static final Path PAGE = Path.of(System.getProperty("seaworthy.home"), "docs/operators/etcd-flags.md");
     private static final String RSA = "genrsa -traditional -out %s.key 2048";

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 class CostProfileTest {
     private static final String[] RUN = {"sim.ScenarioRun.step", "sim.ScenarioRun.run", "sim.campaign.Campaign.work"};
 

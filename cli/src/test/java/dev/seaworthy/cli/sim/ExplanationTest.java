@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code replay} says about bugs of the zoo in several layers. */
 @Tag("slow")
+@Tag("release")
 class ExplanationTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 @Tag("e2e")
+@Tag("release")
 class ExploreCommandTest {
     private static final String SCHEDULE = """
             {"schedule": 1, "nodes": 3, "voters": 3, "leases": false, "entriesPerMessage": 1, "expect": "",

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("release")
 class GroupCommandsTest {
     private static JsonNode campaign(String jobs) {
         return Shell.run("sim", "--groups", "--seeds", "1..4", "--jobs", jobs, "--json")

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
+@Tag("release")
 class ShrinkCommandTest {
     private static final PlantedSimulator PLANTED = new PlantedSimulator();
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
@@ -32,7 +33,6 @@ class ShrinkCommandTest {
     private Path folder;
 
     /** The canary: were this not to fail, the corpus would prove nothing. */
-    @Tag("release")
     @Test
     void aScenarioOfTheCorpusFailsWithItsBugAndShrinksNoFurtherOnAnyNumberOfThreads() throws Exception {
         String name = "032-wiped-node-votes-under-its-old-name";

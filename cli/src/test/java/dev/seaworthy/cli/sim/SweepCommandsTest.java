@@ -29,13 +29,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("e2e")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the sweeps need syncs of directories")
+@Tag("release")
 class SweepCommandsTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
 
     @TempDir
     private Path folder;
 
-    @Tag("release")
     @Test
     void timedSimShardsAndCampaignsRunTheSameSweepsAndKeepTheHashOfTheirSeeds() {
         JsonNode plain = json("sim --seeds 49..50");

@@ -64,6 +64,7 @@ class TortureCommandTest {
     }
 
     @Test
+    @Tag("release")
     void listAppendFindsTransactionsThatReadAStaleState() throws Exception {
         String arguments = "torture --nodes 3 --clients 1 --time 20s --faults partition --seed 3 --workloads appends"
                 + " --election-timeout 500ms --zoo read-only-transaction-stale --json";

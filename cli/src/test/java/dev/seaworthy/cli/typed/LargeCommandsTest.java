@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The option {@code maxRequestBytes} of members and hosts. */
 @Tag("e2e")
 @Timeout(180)
+@Tag("release")
 class LargeCommandsTest {
     private static final int MIB = 1 << 20;
     private static final int DEFAULT = StateMachineClient.REQUEST_BYTES_MAX;

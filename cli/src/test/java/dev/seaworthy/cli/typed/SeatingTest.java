@@ -94,6 +94,7 @@ class SeatingTest {
     @ParameterizedTest
     @EnumSource(names = {"MEMBER_IN_MEMORY", "HOST_ON_DISK"})
     @DefaultCases(2)
+    @Tag("release")
     void indexAndKeysSurviveAKillOfAllProcesses(ServiceProcess.Kind kind, @TempDir Path home) throws Exception {
         ServiceProcesses.Code indexed = ServiceProcesses.Code.current(Seating.Rules.class);
         try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {

@@ -303,6 +303,7 @@ class ServiceImportTest {
     }
 
     @Test
+    @Tag("release")
     void killedExportContinuesWithTheStateThatItBeganWith() throws Exception {
         String padding = "x".repeat(7_000);
         List<String> rows = LongStream.rangeClosed(1, 6_000)

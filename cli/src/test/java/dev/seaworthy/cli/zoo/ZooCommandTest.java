@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
+@Tag("release")
 class ZooCommandTest {
     @TempDir
     private Path zoo;

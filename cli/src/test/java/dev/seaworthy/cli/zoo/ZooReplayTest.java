@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replaying and recording, in a checkout that has the engine's sources and one patch. */
 @Tag("e2e")
+@Tag("release")
 class ZooReplayTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
     private static final String BUG = "vote-not-persisted";
@@ -93,7 +94,6 @@ class ZooReplayTest {
         assertTrue(zoo().expect(0).out().contains("1 of 1 bug replayed."));
     }
 
-    @Tag("release")
     @Test
     void recordingRunsPastTheCauseOfTheExpectedHarm() throws IOException {
         Path file = copy("read-without-quorum");

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
+@Tag("release")
 class ZooSearchTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
     private static final Runs SPOILS_THREE = (scenario, trace) ->

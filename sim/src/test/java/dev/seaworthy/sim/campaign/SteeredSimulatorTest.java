@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 class SteeredSimulatorTest {
     @Tag("slow")
     @Test

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the report in a real browser, if one is installed. Screenshots are saved to {@code target/pages}. */
 @Tag("e2e")
+@Tag("release")
 class ReportBrowserTest {
     private static final Path SHOTS = Path.of("target", "pages");
     /** A run of three nodes. */

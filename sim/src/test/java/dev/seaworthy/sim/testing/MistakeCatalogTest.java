@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Typical mistakes in state machines. The first failure among the default seeds names the rule and the method. */
 @Tag("slow")
+@Tag("release")
 class MistakeCatalogTest {
     @ParameterizedTest
     @CsvSource({

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("release")
 class CallbackFailureTest {
     private static Tally failingIn(String failing, Runnable mistake) {
         return new Tally() {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every script here is harmless, so only the arguments that the simulation adds can show the mistakes. */
 @Tag("slow")
+@Tag("release")
 class ExtremeArgumentsTest {
     private static final String LINE = " at ExtremeArgumentsTest.java:\\d+.*";
     private static final String NOT_CREATED = "extreme arguments were not tried, because another JVM cannot create .*";
@@ -165,7 +166,6 @@ class ExtremeArgumentsTest {
         };
     }
 
-    @Tag("release")
     @Test
     void collectionsAndTheComponentsOfTheirRecordsAreVaried() {
         assertLinesMatch(
@@ -280,7 +280,6 @@ class ExtremeArgumentsTest {
         });
     }
 
-    @Tag("release")
     @SimulationTest(seeds = 1)
     void rulesThatCaptureTheStateOfATestAreCreatedByItsMethod(Trial trial) {
         Set<Long> prices = ConcurrentHashMap.newKeySet();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("release")
 class ModelLimitsTest {
     private static final Call ADD = Tally.ADD.answering(it -> new Total("sum", (int) Tally.number(it)));
 

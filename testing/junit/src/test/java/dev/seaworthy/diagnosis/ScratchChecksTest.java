@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 
 @Tag("slow")
+@Tag("release")
 class ScratchChecksTest {
     private static long setUpByTest;
 
@@ -146,7 +147,6 @@ class ScratchChecksTest {
                 Tally.simulation(Tally::new).onWarning(Assertions::fail).run().isClean());
     }
 
-    @Tag("release")
     @Test
     void stateMachineThatTheOtherJvmCannotCreateIsNotBlamed() {
         setUpByTest = 5;
@@ -189,7 +189,6 @@ class ScratchChecksTest {
         }
     }
 
-    @Tag("release")
     @Test
     void otherJvmsGetThePropertiesThatTheTestHasSet() {
         System.setProperty("tally.zone", "Europe/Paris");

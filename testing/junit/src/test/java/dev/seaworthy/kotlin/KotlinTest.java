@@ -22,6 +22,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Compiles {@code src/test/kotlin}, and runs its tests. {@code -Dkotlin.version} chooses another compiler. */
 @Tag("slow")
+@Tag("release")
 class KotlinTest {
     private static final String CLASS_PATH =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
