@@ -1,6 +1,7 @@
 package dev.seaworthy.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +11,7 @@ import dev.seaworthy.cli.ReleasedLedger.Rules;
 import dev.seaworthy.cli.ReleasedLedger.Source;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.service.GroupServer;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -67,10 +70,32 @@ class ReleasedServicesTest {
     @ParameterizedTest
     @FieldSource("MEMBERS")
     @DefaultCases({2, 3, 5, 6})
-    void backupKeepsTheTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
+    void backupKeepsTheTablesAndTimerAndIssuesNewNumbers(String archive, String kind, String log) throws Exception {
         unpack(archive);
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
-        assertResumes(kind, log, home.resolve("new/node-1/data"), peer);
+        try (RaftServer server = startMember(Rules.SERVICE, kind, home.resolve("new/node-1/data"), peer)) {
+            ServiceClient<ReleasedLedger> client = ServiceClient.of(ReleasedLedger.class, server);
+            List<Entry> entries;
+            // The pending timer books the fourth.
+            while ((entries = client.blocking().entries("ann")).size() < 4) {
+                Thread.sleep(10);
+            }
+            assertEquals(
+                    Files.readAllLines(home.resolve("answers-" + kind)),
+                    entries.subList(0, 3).stream().map(Entry::toString).toList());
+            assertEquals(Kind.FEE, entries.get(3).kind());
+            assertEquals(log.equals("outcomes"), entries.get(3).id() > 1_000_000_000);
+            assertEquals(
+                    entries.get(3).id() + 1,
+                    client.blocking()
+                            .pay("ann", BigDecimal.TEN, new Source.Cash())
+                            .id());
+            Throwable end = assertThrows(
+                    CompletionException.class,
+                    client.subscribe(ReleasedLedger.BOOKED, 1, _ -> {}).end()::join);
+            assertTrue(((StateMachineException) end.getCause()).hasMissedEvents(), end::toString);
+            assertLogHas(log, server);
+        }
     }
 
     @ParameterizedTest
@@ -132,12 +157,16 @@ class ReleasedServicesTest {
     private void assertResumes(String kind, String log, Path data, String peer) throws Exception {
         try (RaftServer server = startMember(Rules.SERVICE, kind, data, peer)) {
             assertLedger(kind, ServiceClient.of(ReleasedLedger.class, server));
-            String status = Shell.run(
-                            "status", "--endpoints=" + server.clientAddress().orElseThrow())
-                    .expect(ExitCode.CLEAN)
-                    .out();
-            assertTrue(status.contains("The log has " + log), status);
+            assertLogHas(log, server);
         }
+    }
+
+    private static void assertLogHas(String log, RaftServer server) {
+        String status = Shell.run(
+                        "status", "--endpoints=" + server.clientAddress().orElseThrow())
+                .expect(ExitCode.CLEAN)
+                .out();
+        assertTrue(status.contains("The log has " + log), status);
     }
 
     /**
