@@ -75,11 +75,11 @@ class ReleasedServicesTest {
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
         try (RaftServer server = startMember(Rules.SERVICE, kind, home.resolve("new/node-1/data"), peer)) {
             ServiceClient<ReleasedLedger> client = ServiceClient.of(ReleasedLedger.class, server);
-            List<Entry> entries;
             // The pending timer books the fourth.
-            while ((entries = client.blocking().entries("ann")).size() < 4) {
+            while (client.blocking().entries("ann").size() < 4) {
                 Thread.sleep(10);
             }
+            List<Entry> entries = client.blocking().entries("ann");
             assertEquals(
                     Files.readAllLines(home.resolve("answers-" + kind)),
                     entries.subList(0, 3).stream().map(Entry::toString).toList());
