@@ -53,11 +53,10 @@ public final class FoundingState {
         return recover(state, enableLeases(state, Standby.end(state, last)), numbers, revisionBump);
     }
 
-    /** The same for the state of a survivor. It stays on standby, where the revisions are another cluster's. */
+    /** The same for the state of a survivor, which stays on standby. */
     public static EntryId recover(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
         removeMembers(state);
-        boolean isOnStandby = state.store().view().lease(Standby.LEASE) != null;
-        if (revisionBump > 0 || revisionBump == 0 && !isOnStandby) {
+        if (revisionBump != KEEP_REVISIONS) {
             state.replaceStore(renumbered(state.store().view(), numbers, revisionBump));
         }
         return numbers.after(last);
