@@ -121,6 +121,14 @@ final class Backoff {
         return nowNanos + readTimeoutNanos();
     }
 
+    /**
+     * How much longer a forwarded read may take: its request and the reply may each be as slow as the confirmation. A
+     * retry would only queue behind that reply, and a read also fails as soon as its leader is lost.
+     */
+    long forwardingNanos() {
+        return 2 * readTimeoutNanos();
+    }
+
     private long readTimeoutNanos() {
         return limits.electionTimeoutMaxNanos() << readDoublings;
     }

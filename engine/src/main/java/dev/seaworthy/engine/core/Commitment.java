@@ -62,7 +62,7 @@ final class Commitment {
         if (!state.bothHave(leader, Capabilities.READ_INDEX)) {
             return new Admission(0, Reason.NOT_LEADER);
         }
-        return new Admission(state.askedReads.accept(deadlineNanos()), null);
+        return new Admission(state.askedReads.accept(deadlineNanos() + state.backoff.forwardingNanos()), null);
     }
 
     /** When a read that is accepted now times out. */
@@ -103,7 +103,8 @@ final class Commitment {
         } else {
             if (state.askedReads.hasTimedOut(message.sequence())) {
                 state.probes.hit(ReplicaProbe.READ_CONFIRMED_AFTER_TIMEOUT);
-                state.backoff.onLateRead(state.askedReads.timedOutNanos(), state.nowNanos);
+                state.backoff.onLateRead(
+                        state.askedReads.timedOutNanos() - state.backoff.forwardingNanos(), state.nowNanos);
             }
             state.askedReads.onReply(message.sequence(), message.readIndex(), state.effects);
         }

@@ -79,12 +79,11 @@ class FollowerReadTest {
         CoreHarness node = follower();
         node.read();
         node.flush();
-        node.pass(CoreHarness.LIMITS.electionTimeoutMinNanos() - 1);
-        node.receive(
-                new Message.AppendEntries(member(2), member(1), 1, EntryId.ZERO, 0, 0, Progress.UNKNOWN, Entries.NONE));
-        node.pass(CoreHarness.LIMITS.electionTimeoutMinNanos() - 1);
-        node.receive(
-                new Message.AppendEntries(member(2), member(1), 1, EntryId.ZERO, 0, 0, Progress.UNKNOWN, Entries.NONE));
+        for (int heartbeat = 0; heartbeat < 6; heartbeat++) {
+            node.pass(CoreHarness.LIMITS.electionTimeoutMinNanos() - 1);
+            node.receive(new Message.AppendEntries(
+                    member(2), member(1), 1, EntryId.ZERO, 0, 0, Progress.UNKNOWN, Entries.NONE));
+        }
         node.timeOut();
         assertEquals(
                 Reason.READ_TIMED_OUT,

@@ -15,6 +15,10 @@ import org.junit.jupiter.api.Test;
 class SlowClusterTest {
     private static final long MIN = LIMITS.electionTimeoutMinNanos();
     private static final long MAX = LIMITS.electionTimeoutMaxNanos();
+
+    /** The timeout of a forwarded read. */
+    private static final long FORWARDED = 3 * MAX;
+
     private static final long STALL = LIMITS.diskStallNanos();
 
     @Test
@@ -328,29 +332,43 @@ class SlowClusterTest {
     }
 
     @Test
+    void forwardedReadOutlastsTheTimeInWhichItsLeaderMayConfirmIt() {
+        CoreHarness follower = CoreHarness.started(1, 3);
+        follower.receive(append(1, 1));
+        follower.persistAll();
+        long slow = follower.read().number();
+        passWithLeader(follower, FORWARDED - 1);
+
+        long boot = follower.core.state.askedReads.boot();
+        follower.receive(new Message.ReadIndexReply(member(2), member(1), 1, boot, slow, 1));
+
+        assertEquals(List.of(new Effect.ReadReady(slow, 1)), follower.effects(Effect.ReadReady.class));
+    }
+
+    @Test
     void readTimeoutDoublesAfterALateReplyButNotAfterALostOne() {
         CoreHarness follower = CoreHarness.started(1, 3);
         follower.receive(append(1, 1));
         follower.persistAll();
         long lost = follower.read().number();
-        passWithLeader(follower, MAX);
+        passWithLeader(follower, FORWARDED);
         assertEquals(List.of(new Effect.ReadFailed(lost, Reason.READ_TIMED_OUT)), failedReads(follower));
         long late = follower.read().number();
-        passWithLeader(follower, MAX);
+        passWithLeader(follower, FORWARDED);
         assertEquals(2, failedReads(follower).size());
 
         long boot = follower.core.state.askedReads.boot();
         follower.receive(new Message.ReadIndexReply(member(2), member(1), 1, boot, late, 1));
 
         follower.read();
-        passWithLeader(follower, 2 * MAX - 1);
+        passWithLeader(follower, 2 * FORWARDED - 1);
         assertEquals(2, failedReads(follower).size());
         passWithLeader(follower, 1);
         assertEquals(3, failedReads(follower).size());
 
         passWithLeader(follower, 32 * MAX);
         follower.read();
-        passWithLeader(follower, MAX);
+        passWithLeader(follower, FORWARDED);
         assertEquals(4, failedReads(follower).size(), "the timeout has returned to its usual length");
     }
 
@@ -363,7 +381,7 @@ class SlowClusterTest {
         follower.flush();
 
         assertFalse(follower.core.isIdle(member -> true, 0));
-        passWithLeader(follower, MAX);
+        passWithLeader(follower, FORWARDED);
         assertTrue(follower.core.isIdle(member -> true, 0));
     }
 
