@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.application;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.evaluation.EvaluationPorts;
 import dev.seaworthy.engine.evaluation.Headroom;
@@ -9,7 +10,9 @@ import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,7 +20,8 @@ import java.util.Map;
  *
  * <p>A follower cannot refuse what is committed, and its process may hold more groups than the leader's. While it is at
  * a limit, it therefore reports its {@link Headroom} after applying entries. The leader respects the heap of every such
- * follower. Low disks count only if no quorum has others, because a full disk stops only its own replicas.
+ * follower. Low disks count only if the voters that answer have no quorum without them, because a full disk stops only
+ * its own replicas.
  *
  * <p>A report ends when the follower has not repeated it for an election timeout after a later entry: it then has room
  * again, or is down. Used on the replica's thread.
@@ -105,17 +109,26 @@ final class StateBudgetTracker implements ReplicaExtension {
         if (reports.isEmpty() && !own.isDiskLow()) {
             return own;
         }
-        boolean areDisksLow = !host.core()
-                .configuration()
-                .isQuorum(it -> it.equals(host.core().self())
-                        ? !own.isDiskLow()
-                        : !reports.containsKey(it)
-                                || !reports.get(it).headroom().isDiskLow());
+        List<Member> low = new ArrayList<>(reports.keySet());
+        low.removeIf(it -> !reports.get(it).headroom().isDiskLow());
+        if (own.isDiskLow()) {
+            low.add(host.core().self());
+        }
+        boolean areDisksLow = !low.isEmpty()
+                && needsLowDisk(
+                        host.core().configuration(),
+                        low,
+                        host.replica().condition().unresponsive());
         Headroom least = own.min(own, areDisksLow);
         for (Report report : reports.values()) {
             least = least.min(report.headroom(), areDisksLow);
         }
         return least;
+    }
+
+    /** Whether every quorum of the voters that answer has one whose disk is low. */
+    static boolean needsLowDisk(Configuration configuration, List<Member> low, List<Member> unresponsive) {
+        return !configuration.isQuorum(it -> !low.contains(it) && !unresponsive.contains(it));
     }
 
     @Override
