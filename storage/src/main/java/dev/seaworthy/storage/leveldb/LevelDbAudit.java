@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbCondition;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.files.RandomFile;
@@ -188,7 +189,9 @@ public final class LevelDbAudit {
     /** Has the next opening make an audit, so that a restart does not hide the damage that a read has met. */
     public static void request(Path directory) {
         try {
-            Files.deleteIfExists(directory.resolve(PASSED));
+            if (Files.deleteIfExists(directory.resolve(PASSED))) {
+                Directories.sync(directory);
+            }
         } catch (IOException e) {
             // The scrubber finds the damage again.
         }
