@@ -13,8 +13,8 @@ import java.lang.annotation.Target;
  *
  * <p>On a record, it names a component. On the service's interface, it names a {@code command}, {@code timer},
  * {@code table}, {@code index}, {@code topic} or {@code outbox}, as in {@code "table coupons"} or {@code "index
- * bookings.bySeat"}. The rows of a table, index or outbox are deleted in the background when the cluster has that
- * version. It does not get that version while a retired outbox has undelivered messages.
+ * bookings.bySeat"}. The rows of a table or index are deleted in the background when the cluster has that version. The
+ * messages in an outbox are still delivered, so the {@link Relay} needs its handler until it is empty.
  *
  * <p>Members with the new code stop writing the part at once, so retire only what the running code no longer needs.
  */

@@ -284,6 +284,52 @@ class ServiceMistakesTest {
         assertWarns(corrected, "transfer behaves differently in the earlier code");
     }
 
+    @Version(2)
+    interface AuditedBank extends Bank {
+        Table<String, Long> LAST_PAID =
+                Table.of("lastPaid", String.class, Long.class).since(2);
+    }
+
+    /** Until the upgrade has ended, it postpones each transfer, which the earlier code executes. */
+    private static class AuditedRules extends Rules implements AuditedBank {
+        AuditedRules(Transaction tx) {
+            super(tx);
+        }
+
+        @Override
+        void announce(String to) {
+            super.announce(to);
+            tx.put(LAST_PAID, to, 1L);
+        }
+    }
+
+    private record PlainAuditedBank(Bank bank) implements AuditedBank {
+        @Override
+        public long transfer(String from, String to, long amount) {
+            return bank.transfer(from, to, amount);
+        }
+
+        @Override
+        public long balance(String name) {
+            return bank.balance(name);
+        }
+    }
+
+    @Test
+    void specificationAlsoFollowsTheCallsThatOnlyTheEarlierCodeCanExecute() {
+        ServiceSimulation<AuditedBank> audited =
+                simulation(AuditedBank.class, AuditedRules::new).specification(tx -> new PlainAuditedBank(plain(tx)));
+        assertPasses(audited.upgradingFrom(Service.of(Bank.class, Rules::new)));
+
+        Service<Bank> generous = Service.of(Bank.class, tx -> new Rules(tx) {
+            @Override
+            long credit(long amount) {
+                return amount + 1;
+            }
+        });
+        assertFinds(audited.upgradingFrom(generous), "but by the specification with");
+    }
+
     @Test
     void invariantThatTheEarlierCodeBreaksIsFound() {
         Service<Bank> careless = Service.of(Bank.class, tx -> new Rules(tx) {

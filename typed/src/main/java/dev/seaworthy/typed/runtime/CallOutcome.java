@@ -79,6 +79,13 @@ public record CallOutcome(
                 .toList();
     }
 
+    /** What the call has answered at this position, and its effects. The result has no changes. */
+    public Execution.Result asResult(long position, State after) {
+        byte[] plain = Arrays.copyOf(reply, ReplyOwner.endOfContent(reply) + 1);
+        plain[plain.length - 1] = ']';
+        return new Execution.Result(after, Reply.withPosition(position, plain), effects, Map.of(), 0, null, null);
+    }
+
     /** The same call with another reply, and without its changes and effects. */
     CallOutcome withOnly(byte[] otherReply) {
         return new CallOutcome(

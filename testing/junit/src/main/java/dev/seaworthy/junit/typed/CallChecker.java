@@ -94,17 +94,17 @@ final class CallChecker implements CallObserver {
     /**
      * The earlier code has done something else than the newest would have. That is a correction, after which the
      * specification no longer knows the state.
-     *
-     * @param isPostponed whether the newest code would have waited for the upgrade, which is always safe
      */
-    void onCorrected(Execution execution, boolean isPostponed, State actual) {
-        specification = null;
-        if (!isPostponed) {
-            warnings.accept(execution.invocation().method().name() + " behaves differently in the earlier code, at the"
-                    + " same version. That is safe only if the cluster has switched to outcomes; test one of release"
-                    + " 0.5.0 with replicatingCommands(). The specification is not compared after such a call");
-        }
+    void onCorrected(Execution execution, State actual) {
+        abandonSpecification(execution.invocation().method().name() + " behaves differently in the earlier code, at the"
+                + " same version. That is safe only if the cluster has switched to outcomes; test one of release"
+                + " 0.5.0 with replicatingCommands()");
         checks.invariants().forEach(it -> check(it, execution, actual));
+    }
+
+    private void abandonSpecification(String reason) {
+        specification = null;
+        warnings.accept(reason + ". The specification is not compared after such a call");
     }
 
     @Override
@@ -152,6 +152,12 @@ final class CallChecker implements CallObserver {
 
     private void compare(Execution execution, Execution.Result result, Reply actual) {
         Execution.Result expected = runSpecification(execution, actual);
+        if (expected.isPostponed()) {
+            abandonSpecification(
+                    "the specification of " + execution.invocation().method().name()
+                            + " uses a part of a later version: let it ask tx.version()");
+            return;
+        }
         Reply reply = Reply.decode(execution.invocation().method(), expected.reply());
         if (reply.failure() == null
                 ? !Arrays.equals(expected.reply(), result.reply())

@@ -142,8 +142,11 @@ record EvaluatedCall(Evaluator.Basis basis, Evaluator.Call call, boolean byPrevi
             String difference = differenceFrom(logged);
             if (difference.isEmpty() || execution == null && !observed.isEmpty()) {
                 observed.forEach(it -> it.accept(checker));
+            } else if (original.byPreviousCode() && isPostponed) {
+                // Waiting for the upgrade is always safe, so the answer of the earlier code is the one to check.
+                checker.onAnswered(execution, logged.asResult(execution.state().position(), after));
             } else if (original.byPreviousCode() && execution != null) {
-                checker.onCorrected(execution, isPostponed, after);
+                checker.onCorrected(execution, after);
             } else if (!original.byPreviousCode()) {
                 throw Mistake.NONDETERMINISTIC.exception(
                         (execution == null ? logged.method() : CallFormatter.format(execution.invocation()))
