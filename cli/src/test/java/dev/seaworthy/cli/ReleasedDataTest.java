@@ -328,15 +328,19 @@ public class ReleasedDataTest {
 
     /** Creates a cluster of one member, and returns the address at which it listens for other members. */
     static String restore(Path backup, Path folder) throws IOException {
+        return restoreWith(backup, folder, "--keep-numbers");
+    }
+
+    static String restoreWith(Path backup, Path folder, String... options) throws IOException {
         List<String> free = Nodes.freeAddresses(2);
-        Shell.run(
-                        "snapshot",
-                        "restore",
-                        backup.toString(),
-                        "--keep-revisions",
-                        "--dir=" + folder,
-                        "--peers=1=" + free.get(0),
-                        "--clients=1=" + free.get(1))
+        Stream<String> restore = Stream.of(
+                "snapshot",
+                "restore",
+                backup.toString(),
+                "--dir=" + folder,
+                "--peers=1=" + free.get(0),
+                "--clients=1=" + free.get(1));
+        Shell.run(Stream.concat(restore, Stream.of(options)).toArray(String[]::new))
                 .expect(0);
         return free.get(0);
     }

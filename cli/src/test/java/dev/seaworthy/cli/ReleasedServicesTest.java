@@ -70,9 +70,18 @@ class ReleasedServicesTest {
     @ParameterizedTest
     @FieldSource("MEMBERS")
     @DefaultCases({2, 3, 5, 6})
-    void backupKeepsTheTablesAndTimerAndIssuesNewNumbers(String archive, String kind, String log) throws Exception {
+    void backupKeepsTheTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
         unpack(archive);
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
+        assertResumes(kind, log, home.resolve("new/node-1/data"), peer);
+    }
+
+    @ParameterizedTest
+    @FieldSource("MEMBERS")
+    @DefaultCases({2, 3})
+    void restoreIssuesNewNumbersByDefault(String archive, String kind, String log) throws Exception {
+        unpack(archive);
+        String peer = ReleasedDataTest.restoreWith(home.resolve("backup-" + kind), home.resolve("new"));
         try (RaftServer server = startMember(Rules.SERVICE, kind, home.resolve("new/node-1/data"), peer)) {
             ServiceClient<ReleasedLedger> client = ServiceClient.of(ReleasedLedger.class, server);
             // The pending timer books the fourth.

@@ -55,15 +55,9 @@ class ReleasedStateMachinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {IN_MEMORY, ON_DISK})
-    void backupKeepsTheStateAndTimer(String kind) throws Exception {
+    void backupKeepsTheStateEventsAndTimer(String kind) throws Exception {
         String peer = ReleasedDataTest.restore(ReleasedDataTest.THIRD.resolve("backup-" + kind), home);
-        try (RaftServer server = startMember(kind, home.resolve("node-1/data"), peer)) {
-            // The pending timer adds 1,000.
-            while (number(server.query(QUERY)) == 3) {
-                Thread.sleep(10);
-            }
-            assertEquals(1004, number(server.propose(ADD, 2)));
-        }
+        assertResumes(kind, home.resolve("node-1/data"), peer, List.of(1, 2, 3, 1003));
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.KvClient;
@@ -109,7 +110,14 @@ final class StateTransfer {
      */
     static List<String> createCluster(
             Path folder, AddressMap peers, AddressMap clients, EntryId last, CompositeStateMachine state) {
-        return createCluster(folder, peers, clients, last, state, MemberData.DatabaseSource.NONE, BackupProgress.NONE);
+        return createCluster(
+                folder,
+                peers,
+                clients,
+                FoundingState.Start.after(last),
+                state,
+                MemberData.DatabaseSource.NONE,
+                BackupProgress.NONE);
     }
 
     /** The same for a state that may have a durable state machine. Every member gets a copy of its database. */
@@ -117,13 +125,13 @@ final class StateTransfer {
             Path folder,
             AddressMap peers,
             AddressMap clients,
-            EntryId last,
+            FoundingState.Start start,
             CompositeStateMachine state,
             MemberData.DatabaseSource database,
             BackupProgress progress) {
         long clusterId = ClusterInitializer.randomId(new SecureRandom());
         ClusterInitializer.create(folder, clusterId, peers, clients, (directory, cluster, self, initial) -> {
-            new MemberData(new StoreIdentity(cluster, self), initial, last, state)
+            new MemberData(new StoreIdentity(cluster, self), initial, start, state)
                     .writeTo(directory, LogStoreKind.LEVELDB, database, progress);
             // A node that is started with etcd's flags cannot tell the ids of the others from their names.
             new AddressFile(directory).write(peers.byNode());

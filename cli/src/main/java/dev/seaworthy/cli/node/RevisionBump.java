@@ -22,19 +22,19 @@ public final class RevisionBump {
     private boolean markCompacted;
 
     @Option(
-            names = "--keep-revisions",
-            description = "Continue at the same revision, with the history of the keys. Only for a state after which "
-                    + "nothing was written, or for a copy that you inspect: revisions and the fencing tokens of locks "
-                    + "would otherwise repeat.")
-    private boolean keepsRevisions;
+            names = "--keep-numbers",
+            description = "Continue with the same revision, event numbers and ids, and keep the history of the keys "
+                    + "and the retained events. Only for a state after which nothing was written, or for a copy that "
+                    + "you inspect: those numbers and the fencing tokens of locks would otherwise repeat.")
+    private boolean keepsNumbers;
 
     /** @throws BadInputException if the options do not go together */
     public void validate() {
         if (amount < 0) {
             throw new BadInputException("--bump-revision must be positive, not " + amount);
         }
-        if (keepsRevisions && (amount > 0 || markCompacted)) {
-            throw new BadInputException("give either --keep-revisions, or --bump-revision and --mark-compacted");
+        if (keepsNumbers && (amount > 0 || markCompacted)) {
+            throw new BadInputException("give either --keep-numbers, or --bump-revision and --mark-compacted");
         }
         if (amount > 0 && !markCompacted) {
             throw new BadInputException("--bump-revision requires --mark-compacted: otherwise watchers would continue"
@@ -48,13 +48,13 @@ public final class RevisionBump {
     /** The bump for {@link FoundingState#restore}. Throws as {@link #validate} does. */
     public long amount() {
         validate();
-        return keepsRevisions ? FoundingState.KEEP_REVISIONS : amount;
+        return keepsNumbers ? FoundingState.KEEP_NUMBERS : amount;
     }
 
     /** @throws BadInputException if the revision of this state would be too large */
     public void requireFit(CompositeStateMachine state, Renumbering numbers) {
         try {
-            var _ = FoundingState.renumbered(state.store().view(), numbers, amount);
+            var _ = FoundingState.wholeBump(state.store().view(), numbers, amount);
         } catch (IllegalArgumentException tooLarge) {
             throw new BadInputException("--bump-revision: " + tooLarge.getMessage(), tooLarge);
         }

@@ -215,10 +215,9 @@ class SnapshotCommandTest {
     @Test
     void aRestoreKeepsTheRevisionAndTheHistoryOnlyOnRequest() throws IOException {
         Path file = database(3, 1);
-        restore(file, "--keep-revisions", "--bump-revision=1", "--mark-compacted")
-                .expect(2);
+        restore(file, "--keep-numbers", "--bump-revision=1", "--mark-compacted").expect(2);
 
-        restore(file, "--keep-revisions").expect(0);
+        restore(file, "--keep-numbers").expect(0);
 
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         var _ = MemberData.replay(home.resolve("new/node-1/data"), state);

@@ -79,13 +79,13 @@ class RecoverCommandTest {
     /** Segments may have been chosen because LevelDB's native library does not run on the machine. */
     @Test
     void aLogInSegmentsIsRecoveredIntoSegmentsWithoutLevelDb() throws IOException {
-        Shell.Outcome recovered = recover("--keep-revisions").expect(0);
+        Shell.Outcome recovered = recover("--keep-numbers").expect(0);
 
         assertTrue(recovered.out().contains("with 3 keys at revision 4"), recovered::out);
         assertNotEquals(before.clusterId(), DataDirectory.identityOf(data).clusterId());
         assertEquals(LogStoreKind.SEGMENTS, DataDirectory.logStoreOf(data));
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        assertTrue(MemberData.replay(data, state).term() > 1_000_000_000);
+        assertEquals(3, MemberData.replay(data, state).term());
         assertEquals(3, state.store().size());
         try (Stream<Path> files = Files.walk(home)) {
             assertEquals(

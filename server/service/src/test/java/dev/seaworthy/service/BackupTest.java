@@ -19,6 +19,7 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.compaction.NewClusterMarker;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.service.net.GrpcEndpoints;
@@ -117,10 +118,12 @@ class BackupTest {
         Path data = home.resolve("restored/data");
         Files.createDirectories(data.getParent());
         Configuration alone = Configuration.ofVoters(List.of(only));
-        new MemberData(new StoreIdentity(99, only), alone, backup.last(), state).writeTo(data, LogStoreKind.LEVELDB);
+        new MemberData(new StoreIdentity(99, only), alone, FoundingState.Start.after(backup.last()), state)
+                .writeTo(data, LogStoreKind.LEVELDB);
         assertThrows(
                 StoreException.class,
-                () -> new MemberData(new StoreIdentity(99, only), alone, backup.last(), state)
+                () -> new MemberData(
+                                new StoreIdentity(99, only), alone, FoundingState.Start.after(backup.last()), state)
                         .writeTo(data, LogStoreKind.LEVELDB));
         serves(data);
         CompositeStateMachine replayed = new CompositeStateMachine(records -> {});

@@ -13,6 +13,7 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.MemberData;
@@ -48,7 +49,11 @@ final class MirroredClusters implements AutoCloseable {
         state.replaceRecords(MemberDirectory.NONE);
         Member only = new Member(7, 70);
         Path data = Files.createDirectory(home.resolve("new")).resolve("data");
-        new MemberData(new StoreIdentity(99, only), Configuration.ofVoters(List.of(only)), last, state)
+        new MemberData(
+                        new StoreIdentity(99, only),
+                        Configuration.ofVoters(List.of(only)),
+                        FoundingState.Start.after(last),
+                        state)
                 .writeTo(data, LogStoreKind.LEVELDB);
         standby = KvServer.start(new ServiceOptions(
                 data,

@@ -68,7 +68,7 @@ final class MemberDisaster {
         this.action = action;
         world = old.world;
         draws = world.draws(RandomStream.OPERATOR, action.id(), 0);
-        revisionBump = draws.oneOf(List.of(0L, REVISION_BUMP, FoundingState.KEEP_REVISIONS));
+        revisionBump = draws.oneOf(List.of(0L, REVISION_BUMP, FoundingState.KEEP_NUMBERS));
     }
 
     /** Strikes as soon as there is a copy to continue from, unless the faults have ended by then. */
@@ -172,7 +172,7 @@ final class MemberDisaster {
         }
     }
 
-    /** Checks that no index or term can repeat. Returns the revision of the new cluster; 0 if it keeps the old ones. */
+    /** Checks that no index or term can repeat. Returns the revision of the new cluster; 0 if it keeps its numbers. */
     private long renumber() {
         long index = Math.max(old.oracles.committedIndex(), log.size());
         long term = Math.max(old.oracles.newestLedTerm(), data.last().term());
@@ -185,14 +185,16 @@ final class MemberDisaster {
                 old.served.oracles().events().history().next()));
         long clock = highest + CLOCK_LEAD + data.state().store().view().leases().size();
         data = data.found(new Renumbering(clock), revisionBump);
-        if (data.last().index() <= index || data.last().term() <= term) {
+        if (revisionBump == FoundingState.KEEP_NUMBERS) {
+            return 0;
+        } else if (data.last().index() <= index || data.last().term() <= term) {
             world.report(
                     "Disaster",
                     data.last().index() <= index ? "INDEX_REUSED" : "TERM_REUSED",
                     "the new cluster continues after " + data.last(),
                     ", but the lost one had index " + index + " and term " + term);
         }
-        return revisionBump == FoundingState.KEEP_REVISIONS ? 0 : clock;
+        return clock;
     }
 
     /** Every machine gets a new disk. */
@@ -211,7 +213,7 @@ final class MemberDisaster {
         cluster.oracles.onInherited(
                 (int) founders.voters().get(0).nodeId(), inherited.finish(revision), inherited.digest());
         // The first command of any other state renumbers the events only at indexes that no simulated log reaches.
-        if (data.state().hasApplicationState()) {
+        if (data.state().hasApplicationState() && revisionBump != FoundingState.KEEP_NUMBERS) {
             cluster.served.oracles().events().continuesAfter(data.last().index());
         }
         for (Member founder : founders.voters()) {
@@ -221,7 +223,7 @@ final class MemberDisaster {
                     .storage
                     .writeOffline(archive -> FoundingState.save(
                             data.state(),
-                            data.last(),
+                            data.start(),
                             founders,
                             (last, nanos, index, members, view) ->
                                     inherited.checkTime(archive.save(last, nanos, index, members, view))));

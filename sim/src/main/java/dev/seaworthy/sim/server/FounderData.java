@@ -18,18 +18,23 @@ import java.io.IOException;
 /**
  * What {@code snapshot restore} or {@code recover} gives to the founders of a new cluster.
  *
- * @param last the last entry that the state includes
  * @param database the files of a durable application
  * @param isRestored whether it comes from a backup
  */
-public record FounderData(CompositeStateMachine state, EntryId last, FileImage database, boolean isRestored) {
+public record FounderData(
+        CompositeStateMachine state, FoundingState.Start start, FileImage database, boolean isRestored) {
+    /** The last entry that the state includes. */
+    public EntryId last() {
+        return start.last();
+    }
+
     /** Like the command, this does not have the code of the application. */
     public static FounderData ofBackup(MaintenanceRequest.Captured backup) throws IOException {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         state.restore(new ByteArrayInputStream(Encodable.toBytes(backup.view()::writeTo)));
         FileImage database =
                 backup.checkpoint().map(it -> FileImage.read(it.directory())).orElse(FileImage.EMPTY);
-        return new FounderData(state, backup.last(), database, /* isRestored= */ true);
+        return new FounderData(state, FoundingState.Start.after(backup.last()), database, /* isRestored= */ true);
     }
 
     public static FounderData ofSurvivor(Environment world, IntactCopy copy) throws IOException {
@@ -45,14 +50,14 @@ public record FounderData(CompositeStateMachine state, EntryId last, FileImage d
                         scratch,
                         world.spec().application().toLimits());
         FileImage database = scratch == null ? FileImage.EMPTY : FileImage.read(scratch.current());
-        return new FounderData(state, last, database, /* isRestored= */ false);
+        return new FounderData(state, FoundingState.Start.after(last), database, /* isRestored= */ false);
     }
 
     /** Changes the state as the command does. */
     public FounderData found(Renumbering numbers, long revisionBump) {
-        EntryId start = isRestored
-                ? FoundingState.restore(state, last, numbers, revisionBump)
-                : FoundingState.recover(state, last, numbers, revisionBump);
-        return new FounderData(state, start, database, isRestored);
+        FoundingState.Start founded = isRestored
+                ? FoundingState.restore(state, last(), numbers, revisionBump)
+                : FoundingState.recover(state, last(), numbers, revisionBump);
+        return new FounderData(state, founded, database, isRestored);
     }
 }

@@ -5,7 +5,6 @@ import static dev.seaworthy.sweep.Checks.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.BackupFiles;
@@ -176,8 +175,8 @@ final class MemberRepair implements Trial {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         Backup backup = Backup.read(file, state);
         Directories.delete(target);
-        EntryId last = FoundingState.restore(state, backup.last(), SweptMember.NUMBERS, 0);
-        new MemberData(SweptMember.IDENTITY, SweptMember.ALONE, last, state)
+        FoundingState.Start start = FoundingState.restore(state, backup.last(), SweptMember.NUMBERS, 0);
+        new MemberData(SweptMember.IDENTITY, SweptMember.ALONE, start, state)
                 .writeTo(
                         target,
                         LogStoreKind.LEVELDB,

@@ -5,6 +5,7 @@ import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.service.backup.MemberData;
@@ -84,7 +85,7 @@ final class TableRepair implements Trial {
         new MemberData(
                         SweptMember.IDENTITY,
                         SweptMember.ALONE,
-                        new EntryId(1, origin == Origin.FROM_ETCD ? 1 : 9),
+                        FoundingState.Start.after(new EntryId(1, origin == Origin.FROM_ETCD ? 1 : 9)),
                         state)
                 .writeTo(data, LogStoreKind.LEVELDB);
     }

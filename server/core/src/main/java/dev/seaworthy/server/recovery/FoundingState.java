@@ -11,7 +11,6 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.StoreView;
@@ -24,10 +23,23 @@ import java.util.function.LongSupplier;
 
 /** Turns the state of a backup, or of a survivor, into the one with which a new cluster of members starts. */
 public final class FoundingState {
-    /** In place of a revision bump: nothing was written after this state, so the store keeps its history. */
-    public static final long KEEP_REVISIONS = -1;
+    /** In place of a revision bump: nothing was written after this state, so its history, events and ids continue. */
+    public static final long KEEP_NUMBERS = -1;
 
     private FoundingState() {}
+
+    /**
+     * Where the log of a new cluster begins.
+     *
+     * @param last the last entry that the state includes
+     * @param isRenumbered whether an earlier cluster may have issued numbers after that state
+     */
+    public record Start(EntryId last, boolean isRenumbered) {
+        /** For a state whose numbers simply continue. */
+        public static Start after(EntryId last) {
+            return new Start(last, /* isRenumbered= */ false);
+        }
+    }
 
     /** Makes a snapshot durable. */
     public interface SnapshotWriter {
@@ -45,32 +57,35 @@ public final class FoundingState {
      * Prepares the state of a backup. If that was taken on {@link Standby}, the new cluster is not.
      *
      * @param last the last entry that the state includes
-     * @param revisionBump the least that is added to the revision, or {@link #KEEP_REVISIONS}
-     * @return the last entry that it includes from now on
+     * @param revisionBump the least that is added to the revision, or {@link #KEEP_NUMBERS}
      * @throws IllegalArgumentException if the revision would be too large
      */
-    public static EntryId restore(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
+    public static Start restore(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
         return recover(state, enableLeases(state, Standby.end(state, last)), numbers, revisionBump);
     }
 
     /** The same for the state of a survivor, which stays on standby. */
-    public static EntryId recover(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
+    public static Start recover(CompositeStateMachine state, EntryId last, Renumbering numbers, long revisionBump) {
         removeMembers(state);
-        if (revisionBump != KEEP_REVISIONS) {
-            state.replaceStore(renumbered(state.store().view(), numbers, revisionBump));
+        if (revisionBump == KEEP_NUMBERS) {
+            return Start.after(last);
         }
-        return numbers.after(last);
+        // This also compacts the history, so that watches with a lost revision end.
+        StoreView store = state.store().view();
+        state.replaceStore(StoreBuilder.withBumpedRevision(store, wholeBump(store, numbers, revisionBump)));
+        return new Start(numbers.after(last), /* isRenumbered= */ true);
     }
 
     /**
-     * A store above all lost revisions. Its history is compacted, so that watches with one of those end.
+     * What takes a store above all lost revisions.
      *
      * @throws IllegalArgumentException if the revision would be too large
      */
-    public static KvStateMachine renumbered(StoreView store, Renumbering numbers, long revisionBump) {
+    public static long wholeBump(StoreView store, Renumbering numbers, long revisionBump) {
         StoreBuilder.requireBumpable(store, revisionBump);
-        return StoreBuilder.withBumpedRevision(
-                store, numbers.after(store.revision() + revisionBump) - store.revision());
+        long bump = numbers.after(store.revision() + revisionBump) - store.revision();
+        StoreBuilder.requireBumpable(store, bump);
+        return bump;
     }
 
     /** Removes the member records from a state with which another cluster starts. Keeps its default compaction. */
@@ -109,10 +124,12 @@ public final class FoundingState {
      * code can change its snapshot, so the log of every founder begins with the command that renumbers the events.
      */
     public static StorageBatch save(
-            CompositeStateMachine state, EntryId last, Configuration founders, SnapshotWriter snapshots) {
+            CompositeStateMachine state, Start start, Configuration founders, SnapshotWriter snapshots) {
+        EntryId last = start.last();
         SnapshotMeta snapshot = snapshots.save(last, state.timeNanos(), last.index(), founders, state.snapshot());
         byte[] restart = CompositeStateMachine.forApplication(new ApplicationCommand.RestartEvents().encode());
         LogEntry first = new LogEntry(last.index() + 1, last.term(), EntryKind.COMMAND, snapshot.timeNanos(), restart);
-        return StorageBatch.startingFrom(snapshot, state.hasApplicationState() ? List.of(first) : List.of());
+        return StorageBatch.startingFrom(
+                snapshot, start.isRenumbered() && state.hasApplicationState() ? List.of(first) : List.of());
     }
 }

@@ -27,7 +27,7 @@ public final class InitialState {
     public static void format(Path data, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) {
         CompositeStateMachine state = new CompositeStateMachine(members -> {});
         EntryId last = FoundingState.initial(state);
-        new MemberData(identity, configuration, last, state).writeTo(data, logStore);
+        new MemberData(identity, configuration, FoundingState.Start.after(last), state).writeTo(data, logStore);
     }
 
     /**

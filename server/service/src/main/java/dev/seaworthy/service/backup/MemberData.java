@@ -22,14 +22,13 @@ import java.nio.file.Path;
 
 /**
  * The data with which a member of a new cluster starts. All members of the cluster must be given the same state and the
- * same {@code last}.
+ * same {@code start}.
  *
  * @param identity the future member; its cluster id and disk id must never have been used
  * @param configuration the initial members of the cluster
- * @param last the last entry that the state is taken to include
  */
 public record MemberData(
-        StoreIdentity identity, Configuration configuration, EntryId last, CompositeStateMachine state) {
+        StoreIdentity identity, Configuration configuration, FoundingState.Start start, CompositeStateMachine state) {
     private static final String DRAFT = ".draft";
 
     /** Provides the database of a durable state machine. */
@@ -66,7 +65,7 @@ public record MemberData(
                 FoundingState.SnapshotWriter counted = (entry, nanos, index, members, view) -> directory
                         .snapshots()
                         .save(entry, nanos, index, members, out -> view.writeTo(progress.writing(step, out)));
-                directory.log().write(FoundingState.save(state, last, configuration, counted));
+                directory.log().write(FoundingState.save(state, start, configuration, counted));
             }
             verify(draft);
             if (state.databaseIndex() > 0) {

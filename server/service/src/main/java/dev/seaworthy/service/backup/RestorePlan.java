@@ -2,7 +2,6 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.FounderIds;
@@ -233,8 +232,8 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         try {
             ClusterFormation.run(options, (data, identity, initial) -> {
                 Renumbering numbers = Renumbering.at(FounderIds.epochMillisOf(initial));
-                EntryId last = FoundingState.restore(state, content.last(), numbers, revisionBump);
-                new MemberData(identity, initial, last, state)
+                FoundingState.Start start = FoundingState.restore(state, content.last(), numbers, revisionBump);
+                new MemberData(identity, initial, start, state)
                         .writeTo(data, logStore, content::createDatabaseAt, BackupProgress.NONE);
                 members.ifPresent(it -> new AddressFile(data).write(it.peers()));
                 afterFormat.accept(data, state.store().view().auth());

@@ -2,7 +2,6 @@ package dev.seaworthy.service.repair;
 
 import dev.seaworthy.engine.application.Renumbering;
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.repair.Operator;
@@ -153,9 +152,9 @@ public record MemberRecovery(
             throw new RefusalException(
                     "cannot create a cluster from " + data + ": it has no entries", new Remedy.UseOtherCopy());
         }
-        EntryId last;
+        FoundingState.Start start;
         try {
-            last = FoundingState.recover(state, found.last(), numbers, revisionBump);
+            start = FoundingState.recover(state, found.last(), numbers, revisionBump);
         } catch (IllegalArgumentException tooLarge) {
             throw new StoreException("--bump-revision: " + tooLarge.getMessage(), tooLarge);
         }
@@ -165,7 +164,7 @@ public record MemberRecovery(
         }
         Configuration alone =
                 FoundingState.founders(List.of(old.requireReplaceable().member().nodeId()), newIds);
-        new MemberData(new StoreIdentity(newIds.getAsLong(), alone.voters().get(0)), alone, last, state)
+        new MemberData(new StoreIdentity(newIds.getAsLong(), alone.voters().get(0)), alone, start, state)
                 .writeTo(
                         made,
                         DataDirectory.logStoreOf(data),

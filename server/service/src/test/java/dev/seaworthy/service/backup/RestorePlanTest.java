@@ -83,7 +83,7 @@ class RestorePlanTest {
         Path backup = backupWithUsers();
         List<byte[]> states = new ArrayList<>();
         for (Path data : List.of(home.resolve("a"), home.resolve("b"))) {
-            RestorePlan.prepare(data, backup, FoundingState.KEEP_REVISIONS, Optional.empty(), BackupProgress.NONE);
+            RestorePlan.prepare(data, backup, FoundingState.KEEP_NUMBERS, Optional.empty(), BackupProgress.NONE);
             start(data);
             CompositeStateMachine state = new CompositeStateMachine(records -> {});
             MemberData.replay(data, state);
