@@ -61,7 +61,11 @@ public final class Workspace implements AutoCloseable {
 
     /** Whether a member has files of a checkpoint of its own. */
     public static boolean hasCheckpoint(StateDirectory files) {
-        return !FileImage.children(files.checkpoint(0).getParent()).isEmpty();
+        return checkpointsIn(files) > 0;
+    }
+
+    public static int checkpointsIn(StateDirectory files) {
+        return FileImage.children(files.checkpoint(0).getParent()).size();
     }
 
     /** A new path, which has its parent to itself. */

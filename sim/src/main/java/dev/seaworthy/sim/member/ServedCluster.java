@@ -15,6 +15,7 @@ import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.sim.durable.NodeHost;
+import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
@@ -232,6 +233,11 @@ final class ServedCluster implements Environment {
     @Override
     public ServerUsage usage(int node) {
         return server(node).core().usage();
+    }
+
+    @Override
+    public int checkpoints(int node) {
+        return databases() == null ? 0 : Workspace.checkpointsIn(databases().filesOf(node));
     }
 
     @Override

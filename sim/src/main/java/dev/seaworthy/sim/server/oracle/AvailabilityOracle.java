@@ -139,7 +139,10 @@ final class AvailabilityOracle {
                 + losses * cluster.spec().limits().forwarding().resendNanos();
     }
 
-    /** Checkpoints are written one at a time, also those of calls that have ended. None takes an election timeout. */
+    /**
+     * Checkpoints are written and deleted one at a time, also those of calls that have ended. None takes an election
+     * timeout.
+     */
     private long earlierCheckpointsNanos(CallRecord<?> call) {
         return cluster.spec().hasDurableApplication()
                 ? call.backupsAhead * cluster.scenario().limits().electionTimeoutMinNanos()

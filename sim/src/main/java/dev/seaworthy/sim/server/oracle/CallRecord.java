@@ -93,7 +93,7 @@ public final class CallRecord<R> {
     /** Whether a queue or a budget of its member may have been exhausted while it was open. */
     boolean metLimit;
 
-    /** For a backup, how many others had begun or arrived before it, and had not released their checkpoints. */
+    /** For a backup, how many others had begun or arrived before it, and whose checkpoints were not deleted yet. */
     long backupsAhead;
 
     /** Whether a disk was full during the call. */

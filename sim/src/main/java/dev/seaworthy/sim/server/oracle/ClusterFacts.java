@@ -52,6 +52,9 @@ public interface ClusterFacts extends ViolationSink {
     /** What the server of a running node holds. */
     ServerUsage usage(int node);
 
+    /** How many checkpoints of its database a member has on its disk. */
+    int checkpoints(int node);
+
     /** The member that a machine is with its current disk. */
     Member member(int node);
 

@@ -78,7 +78,7 @@ public final class ProcessOracle {
         call.localIndex = localIndex;
         call.earlierQueries = lastQuery;
         if (call.request() instanceof MaintenanceRequest.Capture) {
-            call.backupsAhead = cluster.usage(call.node).backups()
+            call.backupsAhead = Math.max(cluster.usage(call.node).backups(), cluster.checkpoints(call.node))
                     + Stream.concat(open.stream(), arrived.stream())
                             .filter(it -> it.request() instanceof MaintenanceRequest.Capture)
                             .count();
