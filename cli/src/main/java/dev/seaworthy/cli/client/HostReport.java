@@ -33,7 +33,7 @@ record HostReport(HostsResponse response) {
         HostsResponse.Progress plan = response.getPlan();
         List<Long> moving = plan.getMovingGroupsList();
         List<Long> down = response.getHostsList().stream()
-                .filter(it -> !it.getReachable())
+                .filter(it -> !it.getReachable() || it.getDegraded())
                 .map(HostsResponse.Host::getNode)
                 .toList();
         return plan.getMovesDone() + " of " + plan.getMovesPlanned() + " moves are done, and " + moving.size()
@@ -41,7 +41,7 @@ record HostReport(HostsResponse response) {
                 + (moving.isEmpty() || moving.size() > NAMED_GROUPS_MAX
                         ? ""
                         : " (groups " + GroupCommand.joined(moving) + ")")
-                + "." + (down.isEmpty() ? "" : " Hosts that are down: " + GroupCommand.joined(down) + ".");
+                + "." + (down.isEmpty() ? "" : " Hosts that are down or degraded: " + GroupCommand.joined(down) + ".");
     }
 
     void print(ClientOptions options) {
@@ -55,12 +55,14 @@ record HostReport(HostsResponse response) {
                     .put("node", host.getNode())
                     .put("role", role)
                     .put("reachable", host.getReachable())
+                    .put("degraded", host.getDegraded())
                     .put("drained", host.getDrained())
                     .put("replicas", host.getReplicas())
                     .put("zone", host.getZone())
                     .put("peerAddress", host.getPeerAddress())
                     .put("clientAddress", host.getClientAddress());
-            String state = (host.getReachable() ? "up" : "down") + (host.getDrained() ? ", drained" : "");
+            String state = (host.getDegraded() ? "degraded" : host.getReachable() ? "up" : "down")
+                    + (host.getDrained() ? ", drained" : "");
             lines.add(row(
                     host.getNode(),
                     role,

@@ -31,9 +31,16 @@ public final class HostRegistry {
      *
      * @param record null if the catalog has none
      * @param isReachable whether this host hears from it, or is that host
+     * @param isDegraded whether it runs, but its disk is full or stalled, or it is about to stop
      */
     public record Host(
-            Member member, boolean isVoter, HostRecord record, boolean isReachable, boolean isDrained, int replicas) {
+            Member member,
+            boolean isVoter,
+            HostRecord record,
+            boolean isReachable,
+            boolean isDegraded,
+            boolean isDrained,
+            int replicas) {
         /** Whether its zone is known. */
         public boolean isRegistered() {
             return record != null && record.isRegistered();
@@ -189,6 +196,7 @@ public final class HostRegistry {
                         all.isVoter(it),
                         table.recordOf(it),
                         isUp(it),
+                        isUp(it) && !isUsable(it),
                         table.drainOf(it) != null,
                         catalog.replicasOn(it)))
                 .toList();
@@ -196,6 +204,11 @@ public final class HostRegistry {
 
     boolean isUp(Member other) {
         return other.equals(host.self) || host.peers.isHostUp(other);
+    }
+
+    /** Whether a new replica could start there now. */
+    boolean isUsable(Member other) {
+        return other.equals(host.self) ? host.acceptsLeaders() : host.peers.acceptsLeaders(other);
     }
 
     /** The hosts as a {@link Planner} sees them. */
@@ -215,7 +228,7 @@ public final class HostRegistry {
                     it.member(),
                     table.zoneOf(it.member()),
                     isKnown && drain == null,
-                    it.isReachable(),
+                    isUsable(it.member()),
                     drain != null,
                     drain == null ? 0 : drain.successorId()));
         }

@@ -70,6 +70,11 @@ final class Peers {
         return isUp(other) && peers.get(other.nodeId()).host.equals(other);
     }
 
+    /** Whether a host is up, and has announced that its disk is sound and that it is not about to stop. */
+    boolean acceptsLeaders(Member other) {
+        return isHostUp(other) && peers.get(other.nodeId()).latest.acceptsLeaders();
+    }
+
     /** What the last process of a host has announced; empty if this process has heard none. */
     OptionalInt capabilitiesOf(Member other) {
         PeerProcess peer = peers.get(other.nodeId());

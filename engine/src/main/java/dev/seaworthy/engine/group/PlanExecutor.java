@@ -35,7 +35,7 @@ final class PlanExecutor {
     // What the waiting moves were computed for.
     private long version = -1;
     private Configuration hosts;
-    private List<Member> runningHosts;
+    private List<Member> usableHosts;
 
     /** Whether a computation, a removal or the end of the plan is under way. */
     private boolean isBusy;
@@ -69,11 +69,11 @@ final class PlanExecutor {
     private boolean isCurrent() {
         return catalog.hosts().version() == version
                 && registry.members().equals(hosts)
-                && runningHosts().equals(runningHosts);
+                && usableHosts().equals(usableHosts);
     }
 
-    private List<Member> runningHosts() {
-        return hosts.members().stream().filter(registry::isUp).toList();
+    private List<Member> usableHosts() {
+        return hosts.members().stream().filter(registry::isUsable).toList();
     }
 
     private boolean isIdle() {
@@ -84,7 +84,7 @@ final class PlanExecutor {
         waiting.clear();
         version = catalog.hosts().version();
         hosts = registry.members();
-        runningHosts = runningHosts();
+        usableHosts = usableHosts();
         nextPlanNanos = host.now + host.options.limits().electionTimeoutMinNanos();
         boolean wasIdle = isIdle();
         isBusy = true;
@@ -123,12 +123,14 @@ final class PlanExecutor {
         }
     }
 
-    /** Whether its new hosts run, and so does a majority of the present ones. A group that is moving has no choice. */
+    /**
+     * Whether its new hosts are usable, and a majority of the present ones run. A group that is moving has no choice.
+     */
     private boolean canEnd(MovePlan.Move move) {
         GroupPlacement from = move.from();
         long running =
                 from.replicas().stream().filter(it -> registry.isUp(it.host())).count();
-        return move.to().stream().allMatch(it -> from.replicaOn(it) != null || registry.isUp(it))
+        return move.to().stream().allMatch(it -> from.replicaOn(it) != null || registry.isUsable(it))
                 && (from.moving() || running > from.replicas().size() / 2);
     }
 

@@ -18,7 +18,7 @@ public final class Topology {
     /**
      * @param zone empty if it has none
      * @param acceptsReplicas false if it is drained, or its zone is not known yet
-     * @param isUp whether it seems to run
+     * @param isUp whether it seems to run, and to have room on its disk
      * @param isDrained whether its replicas are to leave
      * @param successorId the node that should get those; 0 for any
      */

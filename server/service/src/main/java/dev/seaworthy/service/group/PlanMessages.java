@@ -54,6 +54,7 @@ final class PlanMessages {
                     .setNode(host.member().nodeId())
                     .setVoter(host.isVoter())
                     .setReachable(host.isReachable())
+                    .setDegraded(host.isDegraded())
                     .setDrained(host.isDrained())
                     .setReplicas(host.replicas());
             if (host.record() != null) {
