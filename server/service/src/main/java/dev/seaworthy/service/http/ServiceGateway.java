@@ -16,7 +16,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -35,7 +34,7 @@ public final class ServiceGateway {
     private static final int CALLS_AT_ONCE_MAX = 256;
 
     private final Backend backend;
-    private final Semaphore calls = new Semaphore(CALLS_AT_ONCE_MAX);
+    private final GroupShares calls = new GroupShares(CALLS_AT_ONCE_MAX);
     private final AtomicLong unreadBytes = new AtomicLong();
     private final long unreadBytesMax = Runtime.getRuntime().maxMemory() / HttpGateway.HEAP_DIVISOR;
 
@@ -81,13 +80,13 @@ public final class ServiceGateway {
     /** Called on the connection's thread, with a body that has ended. */
     void serve(HttpDispatcher origin, Target target, HttpRequest request, RequestBodyBuffer body) {
         Exchange exchange = origin.exchange();
-        if (unreadBytes.get() > unreadBytesMax || !calls.tryAcquire()) {
+        if (unreadBytes.get() > unreadBytesMax || !calls.tryAcquire(target.groupId())) {
             answer(exchange, Kind.TOO_MANY.because("too many calls are pending: try again later"), () -> {});
             return;
         }
         CompletableFuture<Void> _ = call(origin.attributes(), target, request, body)
                 .exceptionally(JsonAnswer::ofFailure)
-                .thenAccept(answer -> answer(exchange, answer, calls::release));
+                .thenAccept(answer -> answer(exchange, answer, () -> calls.release(target.groupId())));
     }
 
     private CompletableFuture<JsonAnswer> call(
