@@ -12,6 +12,7 @@ open module dev.seaworthy.sim {
 
     exports dev.seaworthy.sim;
     exports dev.seaworthy.sim.application;
+    exports dev.seaworthy.sim.bank;
     exports dev.seaworthy.sim.campaign;
     exports dev.seaworthy.sim.client;
     exports dev.seaworthy.sim.disk;
@@ -42,6 +43,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.server.client;
     exports dev.seaworthy.sim.server.oracle;
     exports dev.seaworthy.sim.service;
+    exports dev.seaworthy.sim.shard;
     exports dev.seaworthy.sim.shrink;
     exports dev.seaworthy.sim.story;
     exports dev.seaworthy.sim.testing;

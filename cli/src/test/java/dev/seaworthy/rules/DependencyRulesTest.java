@@ -34,7 +34,7 @@ class DependencyRulesTest {
             entry("checker", Set.of()),
             entry("server", Set.of("engine", "storage", "kv")),
             entry("retry", Set.of()),
-            entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry", "typed")),
+            entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry", "client", "typed")),
             entry("typed", Set.of("engine", "storage", "client")),
             entry("junit", Set.of("engine", "storage", "sim", "client", "typed")),
             entry("node", Set.of("engine", "storage")),
@@ -83,7 +83,16 @@ class DependencyRulesTest {
             entry("evaluation", Set.of("core", "entry", "host", "session", "machine", "group")),
             entry(
                     "application",
-                    Set.of("core", "entry", "host", "session", "machine", "group", "digest", "evaluation")),
+                    Set.of(
+                            "core",
+                            "entry",
+                            "host",
+                            "session",
+                            "machine",
+                            "group",
+                            "digest",
+                            "evaluation",
+                            "condition")),
             entry(
                     "durable",
                     Set.of("core", "entry", "host", "session", "machine", "application", "digest", "evaluation")),
@@ -111,7 +120,7 @@ class DependencyRulesTest {
             entry("campaign", Set.of("common", "sim", "zoo", "mutation", "shard")),
             entry("coverage", Set.of("common", "sim", "zoo")),
             entry("doctor", Set.of("common", "sim")),
-            entry("torture", Set.of("common", "node", "check", "zoo")));
+            entry("torture", Set.of("common", "node", "check", "zoo", "recovery")));
 
     /** Modules that this one does not stand on, whose classes are therefore not on its class path. */
     private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz", "peers", "spark");

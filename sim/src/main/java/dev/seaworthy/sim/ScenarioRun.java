@@ -2,6 +2,7 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.sim.application.Callback;
+import dev.seaworthy.sim.bank.BankSubject;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreException;
@@ -11,6 +12,7 @@ import dev.seaworthy.sim.member.MemberCluster;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ShardScenarios;
 import dev.seaworthy.sim.typed.ServiceSubject;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
@@ -67,6 +69,9 @@ public final class ScenarioRun {
     }
 
     private static Subject subjectOf(Scenario scenario) {
+        if (ShardScenarios.isOfBank(scenario)) {
+            return new BankSubject(scenario);
+        }
         return ApplicationScenarios.isOfTypedService(scenario) ? new ServiceSubject(scenario) : new StoreSubject();
     }
 

@@ -1,7 +1,7 @@
 package dev.seaworthy.typed;
 
 /**
- * Declares a queue of calls for other groups of the same service. Rules {@linkplain Transaction#send(GroupOutbox, long,
+ * Declares a queue of calls for other groups of the same service. Rules {@linkplain Transaction#send(GroupOutbox,
  * ServiceAction, ServiceAction) send} them as a part of their transaction, and a {@link Relay} has each executed
  * exactly once, in the order in which they were sent to that group. Keep it in a static field of the rules or the
  * interface. Immutable.

@@ -23,8 +23,14 @@ public final class Index<I, K, V> implements Declaration {
     private final Class<I> keyType;
     private final Function<? super V, ? extends I> key;
     private final Predicate<V> filter;
-    private final boolean isUnique;
+    private final Uniqueness uniqueness;
     private final int since;
+
+    private enum Uniqueness {
+        NONE,
+        PER_GROUP,
+        IN_ALL_GROUPS
+    }
 
     Index(Table<K, V> table, String name, Class<I> keyType, Function<? super V, ? extends I> key) {
         this.table = table;
@@ -32,31 +38,39 @@ public final class Index<I, K, V> implements Declaration {
         this.keyType = keyType;
         this.key = key;
         filter = row -> true;
-        isUnique = false;
+        uniqueness = Uniqueness.NONE;
         since = table.since();
     }
 
-    private Index(Index<I, K, V> base, Predicate<V> filter, boolean isUnique, int since) {
+    private Index(Index<I, K, V> base, Predicate<V> filter, Uniqueness uniqueness, int since) {
         table = base.table;
         name = base.name;
         keyType = base.keyType;
         key = base.key;
         this.filter = filter;
-        this.isUnique = isUnique;
+        this.uniqueness = uniqueness;
         this.since = since;
     }
 
     /**
      * The same index with at most one row for each key. A {@link Transaction#put} of a second row changes nothing, and
      * throws {@link RejectedException}.
+     *
+     * <p>In a service that is divided by {@link Key}, only the group that owns an index key can keep it unique. A call
+     * that writes another group's fails. For a record, the first component counts.
      */
     public Index<I, K, V> unique() {
-        return new Index<>(this, filter, true, since);
+        return new Index<>(this, filter, Uniqueness.IN_ALL_GROUPS, since);
+    }
+
+    /** As {@link #unique}, but each group may have a row with the same key. Changing between both needs no version. */
+    public Index<I, K, V> uniquePerGroup() {
+        return new Index<>(this, filter, Uniqueness.PER_GROUP, since);
     }
 
     /** The same index with only the rows that meet a condition. The others need no key. */
     public Index<I, K, V> where(Predicate<? super V> condition) {
-        return new Index<>(this, filter.and(condition), isUnique, since);
+        return new Index<>(this, filter.and(condition), uniqueness, since);
     }
 
     /**
@@ -64,7 +78,7 @@ public final class Index<I, K, V> implements Declaration {
      * see {@link Transaction#isReady}.
      */
     public Index<I, K, V> since(int version) {
-        return new Index<>(this, filter, isUnique, version);
+        return new Index<>(this, filter, uniqueness, version);
     }
 
     /** The table whose rows it has. */
@@ -82,9 +96,14 @@ public final class Index<I, K, V> implements Declaration {
         return keyType;
     }
 
-    /** Whether it is {@link #unique}. */
+    /** Whether it is {@link #unique} or {@link #uniquePerGroup}. */
     public boolean isUnique() {
-        return isUnique;
+        return uniqueness != Uniqueness.NONE;
+    }
+
+    /** Whether it is {@link #uniquePerGroup}. */
+    public boolean isUniquePerGroup() {
+        return uniqueness == Uniqueness.PER_GROUP;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.typed.outbox.OutboxRelay;
+import dev.seaworthy.typed.outbox.RelayScheduler;
 import dev.seaworthy.typed.outbox.RelayThreads;
 import dev.seaworthy.typed.runtime.Definition;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Delivers the messages of a service's outboxes. It runs in the process that leads a group, so add it to every server:
@@ -31,7 +33,7 @@ public final class Relay {
     @FunctionalInterface
     public interface Handler<M> {
         /**
-         * Delivers one message, and may block. Up to 64 groups or outboxes call this at the same time.
+         * Delivers one message, and may block. Up to 64 groups call this at the same time.
          *
          * @param id unique, and the same whenever this message is repeated. After a failover, the last 100 messages may
          *     be repeated, even while the former leader still delivers one
@@ -85,9 +87,14 @@ public final class Relay {
      * @throws IllegalStateException if an outbox has no handler
      */
     public LongFunction<LeadershipListener> on(GroupClient client) {
+        return on(client::group, new RelayThreads());
+    }
+
+    /** The same in a simulation. Internal: not part of the supported API. */
+    @ApiStatus.Internal
+    public LongFunction<LeadershipListener> on(LongFunction<StateMachineHandle> groups, RelayScheduler scheduler) {
         requireHandlers(/* hasGroups= */ true);
-        RelayThreads threads = new RelayThreads();
-        return group -> new OutboxRelay(group, client::group, destinations, threads);
+        return group -> new OutboxRelay(group, groups, destinations, scheduler);
     }
 
     private void requireHandlers(boolean hasGroups) {

@@ -1,6 +1,9 @@
 package dev.seaworthy.typed;
 
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.Shards;
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.typed.runtime.Caller;
@@ -18,6 +21,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /**
  * Calls a service through a {@link StateMachineHandle}: a server in this process, a remote cluster, or one group. It
@@ -54,9 +59,10 @@ public final class ServiceClient<S> {
     }
 
     /**
-     * Creates a client that sends each call to the group of its first argument, which must be a {@code String},
-     * {@code long}, {@code int} or {@code UUID}. Any other call throws an {@link IllegalArgumentException}; make it
-     * through {@link #forKey(String)} or {@link #inGroup}.
+     * Creates a client that sends each call to the group of its {@link Key}. A call without one throws an
+     * {@link IllegalArgumentException}; make it through {@link #forKey(String)} or {@link #inGroup}.
+     *
+     * <p>The first command fixes the number of groups. All calls of a client with another number are {@code REFUSED}.
      *
      * <p>Positions, terms, subscriptions and parked timers belong to one group. Their methods need such a view, too,
      * and otherwise throw an {@link IllegalStateException}.
@@ -64,8 +70,27 @@ public final class ServiceClient<S> {
      * @throws IllegalArgumentException if {@link Service#of} would refuse the interface
      */
     public static <S> ServiceClient<S> of(Class<S> type, Shards shards) {
-        return new ServiceClient<>(
-                type, Caller.of(Contract.of(type), null), new ShardedCaller(Objects.requireNonNull(shards, "shards")));
+        return of(type, Objects.requireNonNull(shards, "shards").router(), shards::group);
+    }
+
+    /**
+     * The same with the number of groups that the service has. Blocks until group 1 has answered.
+     *
+     * @throws CallFailedException if there is no answer
+     * @throws IllegalStateException if no client for {@link Shards} has made a call yet
+     */
+    public static <S> ServiceClient<S> of(Class<S> type, GroupClient hosts) {
+        int groups = ShardedCaller.groupsOf(hosts.group(1));
+        if (groups == 0) {
+            throw new IllegalStateException("the service is not divided yet: begin with GroupClient.shards(count)");
+        }
+        return of(type, hosts.shards(groups));
+    }
+
+    /** The same for groups that are reached through these handles, such as those of a simulation. */
+    public static <S> ServiceClient<S> of(
+            Class<S> type, KeyRouter router, LongFunction<? extends StateMachineHandle> groups) {
+        return new ServiceClient<>(type, Caller.of(Contract.of(type), null), new ShardedCaller(router, groups));
     }
 
     /**
@@ -74,7 +99,7 @@ public final class ServiceClient<S> {
      * @throws IllegalStateException unless this client was created for {@link Shards}
      */
     public ServiceClient<S> forKey(String key) {
-        return inGroup(requireShards().groupOfKey(key));
+        return new ServiceClient<>(type, requireShards().forKey(key, caller), shards);
     }
 
     /** The same for a number. */
@@ -96,6 +121,26 @@ public final class ServiceClient<S> {
         return new ServiceClient<>(type, requireShards().inGroup(groupId, caller), shards);
     }
 
+    /**
+     * Records the number of groups in all groups now, instead of at their first commands from a client for shards. Use
+     * it if other clients may come first, such as those over HTTP. May be repeated.
+     *
+     * @return fails with a {@link CallFailedException}, which is {@code REFUSED} if the service has another number
+     * @throws IllegalStateException unless this client was created for {@link Shards}
+     */
+    public CompletableFuture<Void> assignGroups() {
+        return requireShards().assignAll();
+    }
+
+    /** A view for each group, in the order of their ids. A client that has no shards returns itself. */
+    public List<ServiceClient<S>> inEachGroup() {
+        return shards == null
+                ? List.of(this)
+                : LongStream.rangeClosed(1, shards.router().groups())
+                        .mapToObj(this::inGroup)
+                        .toList();
+    }
+
     private ShardedCaller requireShards() {
         if (shards == null) {
             throw new IllegalStateException("this client has one group: create it with GroupClient.shards(count)");
@@ -104,7 +149,7 @@ public final class ServiceClient<S> {
     }
 
     private Caller callerFor(Invocation call) {
-        return caller.handle() == null ? shards.inGroup(shards.groupOf(call), caller) : caller;
+        return caller.handle() == null ? shards.forCall(call, caller) : caller;
     }
 
     private Caller ofOneGroup() {
@@ -202,8 +247,7 @@ public final class ServiceClient<S> {
     }
 
     private ServiceClient<S> viewWith(Caller.View view) {
-        return new ServiceClient<>(
-                type, new Caller(caller.contract(), caller.handle(), caller.position(), view), shards);
+        return new ServiceClient<>(type, caller.with(view), shards);
     }
 
     /**
@@ -238,11 +282,7 @@ public final class ServiceClient<S> {
 
     private TimerAdministration administration() {
         Contract contract = Contract.of(TimerAdministration.class);
-        return (TimerAdministration) contract.proxy(new Caller(
-                contract,
-                ofOneGroup().handle(),
-                caller.position(),
-                new Caller.View(view().term(), false, null, Tracing.NONE))::await);
+        return (TimerAdministration) contract.proxy(ofOneGroup().with(contract)::await);
     }
 
     /** The log index of the newest state that this client and its views have seen; 0 before the first answer. */
@@ -260,11 +300,25 @@ public final class ServiceClient<S> {
      * ends the subscription.
      */
     public <E> Subscription subscribe(Topic<E> topic, Consumer<? super E> listener) {
-        return ofOneGroup().handle().subscribe(topic.name(), Caller.decoding(topic, listener));
+        return checked(ofOneGroup().handle().subscribe(topic.name(), Caller.decoding(topic, listener)));
     }
 
     /** The same, beginning with retained events, such as from {@link Subscription#nextSequence}. */
     public <E> Subscription subscribe(Topic<E> topic, long fromSequence, Consumer<? super E> listener) {
-        return ofOneGroup().handle().subscribe(topic.name(), fromSequence, Caller.decoding(topic, listener));
+        return checked(ofOneGroup().handle().subscribe(topic.name(), fromSequence, Caller.decoding(topic, listener)));
+    }
+
+    /** With another number of groups, it would silently miss the events of its key. */
+    private Subscription checked(Subscription subscription) {
+        if (shards != null) {
+            CompletableFuture<Boolean> _ = shards.check().whenComplete((_, failure) -> {
+                if (failure != null
+                        && failure.getCause() instanceof CallFailedException e
+                        && e.kind() == StateMachineException.Kind.REFUSED) {
+                    subscription.end().completeExceptionally(e);
+                }
+            });
+        }
+        return subscription;
     }
 }

@@ -69,8 +69,10 @@ public interface Transaction {
     <K> boolean remove(Table<K, ?> table, K key);
 
     /**
-     * The next number of a named sequence, from 1. Each group has its own sequences. After a restore or a recovery, all
-     * sequences continue at the time in microseconds since 1970, which has 16 digits, so that no id is issued twice.
+     * The next number of a named sequence, from 1. In a service that is divided by {@link Key}, a group skips the
+     * numbers that it does not own, so an id is unique among all groups, and leads back to its group. After a restore
+     * or a recovery, all sequences continue at the time in microseconds since 1970, which has 16 digits, so that no id
+     * is issued twice.
      */
     long nextId(String sequence);
 
@@ -88,7 +90,7 @@ public interface Transaction {
      */
     int randomInt(int bound);
 
-    /** A random UUID of version 4. */
+    /** A random UUID of version 4. As with {@link #nextId}, it is a key that this group owns. */
     UUID randomUuid();
 
     /**
@@ -143,6 +145,16 @@ public interface Transaction {
      * @throws IllegalArgumentException if the group's id is not positive, or unless each function makes one such call
      */
     default <S> void send(GroupOutbox<S> outbox, long groupId, ServiceAction<S> call, ServiceAction<S> ifRejected) {
+        throw new UnsupportedOperationException("this implementation of Transaction has no outboxes");
+    }
+
+    /**
+     * The same for the group that owns the {@link Key} of the command, which may be this one. The call is postponed
+     * until a client for shards has sent this group its first command.
+     *
+     * @throws IllegalArgumentException if the command has no key, or unless each function makes one such call
+     */
+    default <S> void send(GroupOutbox<S> outbox, ServiceAction<S> call, ServiceAction<S> ifRejected) {
         throw new UnsupportedOperationException("this implementation of Transaction has no outboxes");
     }
 

@@ -3,6 +3,7 @@ package dev.seaworthy.typed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,7 @@ import dev.seaworthy.typed.store.WriteBufferBudget;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +78,43 @@ class OutboxProtocolTest {
         assertEquals(3, driver.client(Counter.class).count(false));
     }
 
+    /** A restored sender would delete a message whose execution the restore of its receiver is about to undo. */
+    @Test
+    void heldGroupNeitherExecutesNorConfirmsNorSendsMessages() {
+        assertTrue(receive(1, false));
+        Optional<Long> received = relay.$hold(5_000, false);
+
+        assertThrows(CallFailedException.class, () -> receive(1, false));
+        assertThrows(CallFailedException.class, () -> receive(2, false));
+        assertThrows(CallFailedException.class, () -> relay.$messages(FROM));
+        assertEquals(1, relay.$messages(MAILS).size());
+        assertEquals(received, relay.$hold(0, false));
+        assertTrue(receive(2, false));
+        assertNotEquals(received, relay.$hold(0, false));
+    }
+
+    @Test
+    void backupDoesNotEndTheHoldOfARestore() {
+        var _ = relay.$hold(Long.MAX_VALUE, true);
+        assertThrows(RejectedException.class, () -> relay.$hold(0, false));
+        assertThrows(CallFailedException.class, () -> receive(1, false));
+        var _ = relay.$hold(0, true);
+        assertTrue(receive(1, false));
+    }
+
+    @Test
+    void holdOfABackupThatHasDiedEndsByItself() {
+        var _ = relay.$hold(5_000, false);
+        relay.$acknowledge(FROM, 0, false);
+        assertThrows(CallFailedException.class, () -> relay.$messages(FROM));
+
+        driver.epochMillis += 5_000;
+        relay.$acknowledge(FROM, 0, false);
+
+        assertEquals(List.of(), relay.$messages(FROM));
+        assertTrue(receive(1, false));
+    }
+
     @Test
     void onlyTheLastRejectionsAreKept() {
         for (long id = 1; id <= 1_001; id++) {
@@ -101,8 +140,12 @@ class OutboxProtocolTest {
         driver.caller = "ann";
         assertThrows(RejectedException.class, () -> receive(Long.MAX_VALUE, false));
         driver.caller = "";
-        assertTrue(receive(1, false));
+        driver.isRestricted = true;
         assertThrows(RejectedException.class, () -> relay.$acknowledge(MAILS, Long.MAX_VALUE, false));
+        // Without TLS, the other hosts are anonymous.
+        driver.isRestricted = false;
+        assertTrue(receive(1, false));
+        assertEquals(1, relay.$messages(MAILS).size());
     }
 
     /** The groups of a service reach its next version at different times. */

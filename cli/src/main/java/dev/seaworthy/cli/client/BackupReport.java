@@ -8,6 +8,7 @@ import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.cli.recovery.ServiceBackups;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.server.recovery.GroupBackup;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -46,16 +48,23 @@ record BackupReport(CommandSpec spec) {
         }
     }
 
-    /** @param ifIncomplete the exit code for a folder that has no backup of some group */
-    int verifyGroups(Path path, Path name, ByteProgress progress, boolean json, int ifIncomplete) {
-        return attempt(() -> {
-            BackupFiles files;
-            try (progress) {
-                files = BackupFiles.verify(path, progress);
-            }
-            printGroups(files, name, spec.commandLine().getOut(), json);
-            return files.lost().isEmpty() ? ExitCode.CLEAN : ifIncomplete;
-        });
+    /** What the verification of groups has found. */
+    record Verdict(boolean isComplete, boolean hasGaps) {}
+
+    /** Verifies and describes the backup of a group, or of all. */
+    Verdict verifyGroups(Path path, Path name, ByteProgress progress, boolean json) throws IOException {
+        BackupFiles files;
+        List<String> gaps;
+        try (progress) {
+            files = BackupFiles.verify(path, progress);
+            gaps = Files.isDirectory(path)
+                    ? new ServiceBackups(files, progress)
+                            .exchanges(it -> printError("warning: " + it))
+                            .gaps()
+                    : List.of();
+        }
+        printGroups(files, gaps, name, json);
+        return new Verdict(files.lost().isEmpty(), !gaps.isEmpty());
     }
 
     int verify(Path file, Path name, ByteProgress progress, boolean skipHashCheck, boolean json) {
@@ -199,7 +208,8 @@ record BackupReport(CommandSpec spec) {
     }
 
     /** Prints a summary, under the name that the file or folder has or is about to get. */
-    private static void printGroups(BackupFiles files, Path name, PrintWriter out, boolean json) {
+    private void printGroups(BackupFiles files, List<String> gaps, Path name, boolean json) {
+        PrintWriter out = spec.commandLine().getOut();
         long bytes = files.backups().stream().mapToLong(BackupFiles.Item::bytes).sum();
         GroupBackup first = files.backups().get(0).head();
         if (json) {
@@ -217,10 +227,12 @@ record BackupReport(CommandSpec spec) {
                             .put("index", it.last().index())
                             .put("stale", it.stale()));
             files.lost().forEach(all.putArray("lost")::add);
+            gaps.forEach(all.putArray("gaps")::add);
             Json.print(out, all);
             return;
         }
-        out.println(name + (files.lost().isEmpty() ? ": valid; " : ": incomplete; ") + bytes + " bytes, "
+        String verdict = !files.lost().isEmpty() ? "incomplete" : gaps.isEmpty() ? "valid" : "inconsistent";
+        out.println(name + ": " + verdict + "; " + bytes + " bytes, "
                 + (Files.isDirectory(files.path())
                         ? "the catalog and "
                                 + NumberFormats.count(files.backups().size() - 1L, "group") + " of cluster "
@@ -231,6 +243,9 @@ record BackupReport(CommandSpec spec) {
                 .filter(GroupBackup::stale)
                 .forEach(it -> out.println(
                         "  saved without a quorum, and may lack later writes: " + BackupFiles.describe(it)));
-        files.lost().forEach(groupId -> out.println("  group " + groupId + " is missing: no replica was found"));
+        files.lost()
+                .forEach(groupId ->
+                        out.println("  group " + groupId + " is missing: no replica was found that could be saved"));
+        gaps.forEach(it -> out.println("  " + it));
     }
 }

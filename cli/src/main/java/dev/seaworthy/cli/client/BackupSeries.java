@@ -68,13 +68,18 @@ final class BackupSeries implements Closeable {
         }
     }
 
-    /** Keeps the backup that was just saved, even if the clock was set back, and the newest of the others. */
+    /**
+     * Keeps the backup that was just saved, even if the clock was set back, and the newest of the others. Those that
+     * lack groups are counted apart, and are kept only while they are newer than a complete one that is kept.
+     */
     void prune(Path saved, int keep, Consumer<Path> onDeleted) throws IOException {
-        List<Path> expired = newestFirst("").stream()
-                .filter(backup -> !backup.equals(saved))
-                .skip(keep - 1L)
-                .toList();
-        for (Path backup : expired) {
+        int incomplete = BackupFiles.isIncomplete(saved) ? 1 : 0;
+        int complete = 1 - incomplete;
+        for (Path backup : newestFirst("")) {
+            if (backup.equals(saved)
+                    || complete < keep && (BackupFiles.isIncomplete(backup) ? ++incomplete : ++complete) <= keep) {
+                continue;
+            }
             // A folder that is only half deleted must not count as a backup.
             Directories.rename(backup, BackupFiles.partOf(backup));
             Directories.delete(BackupFiles.partOf(backup));

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
                 + "take a snapshot on their own disks.",
         subcommands = {SnapshotSaveCommand.class, SnapshotRotateCommand.class, SnapshotRestoreCommand.class},
         commandListHeading = "%nCommands:%n",
-        footer = "0 success, or valid; 1 the file is not a valid snapshot, or some groups lack their data;"
+        footer = "0 success, or valid; 1 the file is not a valid snapshot, or some groups lack their data or disagree;"
                 + " 2 bad usage; 3 a group may or may "
                 + "not be restored; 4 no member can be reached, or none leads.")
 public final class SnapshotCommand implements Runnable {
@@ -127,7 +127,10 @@ public final class SnapshotCommand implements Runnable {
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
         BackupReport report = new BackupReport(spec);
         return BackupFiles.isAt(file)
-                ? report.verifyGroups(file, file, progress(), json, ExitCode.FOUND)
+                ? report.attempt(() -> {
+                    BackupReport.Verdict verdict = report.verifyGroups(file, file, progress(), json);
+                    return verdict.isComplete() && !verdict.hasGaps() ? ExitCode.CLEAN : ExitCode.FOUND;
+                })
                 : report.verify(file, file, progress(), skipHashCheck, json);
     }
 

@@ -20,6 +20,7 @@ import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.BackupContent;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.backup.ScratchFolder;
+import dev.seaworthy.service.repair.GroupUpload;
 import dev.seaworthy.typed.runtime.OutcomeListener;
 import dev.seaworthy.typed.runtime.ScratchMachine;
 import java.io.IOException;
@@ -166,7 +167,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
         if (layout == 0 && !ofOneMember && (groups.isGiven() || BackupFiles.isAt(file))) {
             if (walDirectory != null || skipHashCheck || bump.amount() != 0) {
                 throw new BadInputException(
-                        "--wal-dir, --skip-hash-check and the options for revisions are not for groups");
+                        "--wal-dir, --skip-hash-check and the options for numbers are not for groups");
             }
             return report.attempt(() -> restoreGroups(report, progress));
         } else if (Files.isDirectory(file) && BackupFiles.isAt(file)) {
@@ -224,8 +225,11 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     private int restoreGroups(BackupReport report, ByteProgress progress) throws IOException {
         try (progress;
                 ScratchFolder scratch = ScratchFolder.ofSystem()) {
-            BackupFiles files = groups.upload(Optional.of(ANY_SERVICE).filter(it -> suspended), progress)
-                    .prepare(file, scratch);
+            GroupUpload upload = groups.upload(Optional.of(ANY_SERVICE).filter(it -> suspended), progress);
+            BackupFiles files = groups.prepare(file, upload, scratch, warning -> {
+                progress.erase();
+                report.printError("warning: " + warning);
+            });
             progress.erase();
             return options.run(client -> report.attempt(() -> groups.run(files, client, options, progress)));
         }

@@ -2,10 +2,10 @@ package dev.seaworthy.cli.client;
 
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.recovery.GroupSelection;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
         name = "rotate",
         description = "Save a new backup in DIR, verify it, and only then delete the oldest backups that this command "
                 + "has saved there. Verifying a member's backup loads the store, and needs a heap of its size.",
-        footer = "0 saved, verified and pruned; 1 the new backup is invalid; 2 bad usage, refused, or DIR cannot be "
+        footer = "0 saved, verified and pruned; 1 the new backup is invalid, or lacks a group; 2 bad usage,"
+                + " refused, or DIR cannot be "
                 + "changed; 3 or 4 the cluster did not send a backup; 70 the heap is too small.")
 final class SnapshotRotateCommand implements Callable<Integer> {
     @ParentCommand
@@ -65,7 +66,7 @@ final class SnapshotRotateCommand implements Callable<Integer> {
             series.deleteLeftovers(this::printDeleted);
             Path backup = series.pathAt(Instant.now());
             int code = new SnapshotSaveCommand(parent, spec, groups, options).save(backup, !checksumOnly);
-            if (code == ExitCode.CLEAN) {
+            if (Files.exists(backup)) {
                 prune(series, backup);
             }
             return code;

@@ -21,6 +21,7 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.repair.StoppedMember;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.typed.runtime.OutcomeListener;
 import dev.seaworthy.typed.runtime.ScratchMachine;
 import io.grpc.Status;
@@ -102,6 +103,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     private ByteProgress progress;
     private Terminal terminal;
     private boolean loadsStore;
+    private boolean lacksGroups;
 
     SnapshotSaveCommand() {}
 
@@ -134,17 +136,30 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         report = new BackupReport(spec);
         progress = new ByteProgress(options.err(), parent.context);
         terminal = new Terminal(options, progress, Consent.accepting(acceptDamage, acceptDamagedDatabase));
-        return AtomicFileCreator.create(
+        int exitCode = AtomicFileCreator.create(
                 file,
                 part -> data == null
                         ? options.run(client -> report.attempt(() -> fromCluster(client, part)))
                         : report.attempt(() -> fromDirectory(part)));
+        return exitCode == ExitCode.CLEAN && lacksGroups ? ExitCode.FOUND : exitCode;
+    }
+
+    /** A folder that lacks groups is kept, because it has the others. */
+    private int verifyGroups(Path part) throws IOException {
+        BackupReport.Verdict verdict = report.verifyGroups(part, file, progress, options.json());
+        lacksGroups = !verdict.isComplete() && !allowStale;
+        if (verdict.hasGaps() && !allowStale) {
+            Directories.delete(part);
+            return report.invalidSnapshot("the backup was not kept, because groups have received calls meanwhile."
+                    + " Repeat the command when all hosts run this release, or keep it with --allow-stale");
+        }
+        return ExitCode.CLEAN;
     }
 
     private int fromDirectory(Path part) throws IOException {
         if (groups.isGiven()) {
             new GroupSave(groups.one(), allowStale, terminal).fromDirectories(data, others, part);
-            return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
+            return verifyGroups(part);
         }
         try (StoppedMember member = new StoppedMember(data, others, terminal)) {
             if (stateMachine == null) {
@@ -162,7 +177,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
             if (groups.isGiven()) {
                 terminal.call(
                         client, hosts -> new GroupSave(groups.one(), allowStale, terminal).fromHosts(hosts, part));
-                return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
+                return verifyGroups(part);
             }
             return download(client, allowStale ? 0 : currentRevision(client), part);
         } catch (KvClientException e) {

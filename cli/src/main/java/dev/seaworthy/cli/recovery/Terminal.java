@@ -7,6 +7,8 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.Operator;
 import dev.seaworthy.service.KvClient;
@@ -42,8 +44,11 @@ public final class Terminal implements Operator {
 
     private void callAt(List<HostPort> hosts, KvClient client, GrpcHostConnection.Procedure procedure)
             throws IOException {
+        GroupClient groups = InProcessClient.ofHosts(options.connectToHosts(), options.timeout());
         try (progress) {
-            GrpcHostConnection.run(client, hosts, options.timeout(), procedure);
+            GrpcHostConnection.run(client, groups, hosts, options.timeout(), procedure);
+        } finally {
+            InProcessClient.shutdown(groups);
         }
     }
 

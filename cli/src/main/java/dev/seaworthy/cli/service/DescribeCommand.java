@@ -40,6 +40,9 @@ final class DescribeCommand implements Callable<Integer> {
         }
         String group =
                 options.group().isPresent() ? "/groups/" + options.group().getAsLong() : "";
+        if (options.coversAllGroups()) {
+            throw new BadInputException("--openapi describes the paths of one group: name it with --group");
+        }
         return options.run(service -> options.print(service.query("$openApi", group + "/service")));
     }
 
@@ -54,6 +57,10 @@ final class DescribeCommand implements Callable<Integer> {
                 + service.find("digest", String.class)
                         .map(it -> ", and its rows have the digest " + it)
                         .orElse("") + ".");
+        service.find("shard")
+                .map(it -> new Fields("the shard", it))
+                .ifPresent(it -> options.print("It is divided by key, and this is group " + it.get("group") + " of "
+                        + it.get("groups") + "."));
         printIf(service.is("suspended"), "Its timers and outboxes are suspended until 'seaworthy service resume'.");
         printIf(
                 service.is("importing"),

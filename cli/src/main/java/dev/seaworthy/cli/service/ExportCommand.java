@@ -9,6 +9,8 @@ import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.cli.recovery.Terminal;
+import dev.seaworthy.client.KeyRouter;
+import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.service.SnapshotDownload;
 import dev.seaworthy.storage.Directories;
@@ -21,8 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -38,6 +43,12 @@ import picocli.CommandLine.ParentCommand;
                     + "repeat it to continue."
         })
 final class ExportCommand implements Callable<Integer> {
+    /** In the work folder, has the finished files of an export of all groups. */
+    private static final String GROUPS = "groups";
+
+    /** In an export of all groups, the file with the number among which the service is divided by key, if it is. */
+    private static final String NUMBER = "number-of-groups";
+
     @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist yet.")
     private Path file;
 
@@ -73,7 +84,7 @@ final class ExportCommand implements Callable<Integer> {
                 try {
                     return exportIn(work);
                 } finally {
-                    if (!ExportWriter.hasBegun(work)) {
+                    if (!ExportWriter.hasBegun(work) && Files.notExists(work.resolve(GROUPS))) {
                         Folders.remove(work);
                     }
                 }
@@ -97,6 +108,61 @@ final class ExportCommand implements Callable<Integer> {
                 return exitCode;
             }
         }
+        return options.coversAllGroups() ? exportAll(source, work) : export(source, work, file);
+    }
+
+    /** A repetition continues with the groups that are left. */
+    private int exportAll(Path source, Path work) throws IOException {
+        if (BackupFiles.isIncomplete(source)) {
+            return options.fail(ExitCode.FOUND, "the backup lacks groups: start their hosts, or export each --group");
+        }
+        Path folder = Files.createDirectories(work.resolve(GROUPS));
+        Directories.keepPrivate(folder);
+        int exitCode = options.inEach(StoredOption.groupIdsIn(source), id -> {
+            try {
+                return Files.exists(fileOf(folder, id)) ? ExitCode.CLEAN : export(source, work, fileOf(folder, id));
+            } catch (IOException e) {
+                throw new BadInputException("cannot export group " + id + ": " + e.getMessage(), e);
+            }
+        });
+        if (exitCode == ExitCode.CLEAN) {
+            Directories.rename(folder, file);
+        }
+        return exitCode;
+    }
+
+    /** The file of a group in an export of all groups. */
+    static Path fileOf(Path folder, long groupId) {
+        return folder.resolve("group-" + groupId + ".jsonl");
+    }
+
+    /** How the service in such an export was divided; empty if it was not. */
+    static Optional<KeyRouter> routerIn(Path folder) {
+        Path number = folder.resolve(NUMBER);
+        try {
+            return Files.exists(number)
+                    ? Optional.of(new KeyRouter(
+                            Integer.parseInt(Files.readString(number).strip())))
+                    : Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new BadInputException(number + " must hold the number of groups: " + e.getMessage(), e);
+        }
+    }
+
+    /** The groups of which such an export has a file. */
+    static List<Long> groupIdsIn(Path folder) {
+        List<Long> ids = Stream.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]))
+                .filter(it -> it.matches("group-\\d{1,18}\\.jsonl"))
+                .map(it -> Long.parseLong(it.replaceAll("\\D", "")))
+                .sorted()
+                .toList();
+        if (ids.isEmpty()) {
+            throw new BadInputException(folder + " has no file like group-1.jsonl: name an export of --all-groups");
+        }
+        return ids;
+    }
+
+    private int export(Path source, Path work, Path target) throws IOException {
         Path scratch = stored.scratch;
         if (scratch == null) {
             scratch = work.resolve("scratch");
@@ -106,7 +172,11 @@ final class ExportCommand implements Callable<Integer> {
         PrintWriter err = options.client.err();
         try (ServiceFiles service =
                 new ServiceFiles(source, options.group(), scratch, new ByteProgress(err, parent.context))) {
-            long lines = new ExportWriter(work, service, new ProgressLine(err, parent.context)).writeTo(file);
+            int groups = RunningService.groupsIn(service.describe());
+            if (groups > 0 && !target.equals(file)) {
+                Files.writeString(target.resolveSibling(NUMBER), groups + "\n");
+            }
+            long lines = new ExportWriter(work, service, new ProgressLine(err, parent.context)).writeTo(target);
             return options.print(
                     Json.object("file", file.toString(), "lines", lines),
                     "exported " + NumberFormats.count(lines, "line") + " to " + file);
@@ -124,15 +194,13 @@ final class ExportCommand implements Callable<Integer> {
 
     private int download(Path backup) throws IOException {
         Path part = backup.resolveSibling("download");
-        Files.deleteIfExists(part);
+        Directories.delete(part);
         int exitCode = options.client.run(client -> {
             try (ByteProgress progress = new ByteProgress(options.client.err(), parent.context)) {
-                if (options.group().isPresent()) {
+                if (options.group().isPresent() || options.coversAllGroups()) {
+                    Optional<Long> group = options.group().stream().boxed().findAny();
                     Terminal terminal = new Terminal(options.client, progress, Consent.accepting(false, false));
-                    terminal.call(
-                            client,
-                            hosts -> new GroupSave(Optional.of(options.group().getAsLong()), false, terminal)
-                                    .fromHosts(hosts, part));
+                    terminal.call(client, hosts -> new GroupSave(group, false, terminal).fromHosts(hosts, part));
                 } else if (!SnapshotDownload.save(
                         client,
                         part,

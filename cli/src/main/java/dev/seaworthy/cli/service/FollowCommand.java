@@ -2,14 +2,14 @@ package dev.seaworthy.cli.service;
 
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
-import dev.seaworthy.service.application.JsonAnswer;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,18 +40,32 @@ final class FollowCommand implements Callable<Integer> {
         if (count < 1 || sequence != null && sequence < 1) {
             throw new BadInputException("--count and --sequence must be positive");
         }
-        return options.run(service -> {
+        if (sequence != null && options.coversAllGroups()) {
+            throw new BadInputException("each group numbers its own events, so --sequence needs one --group");
+        }
+        return options.runIn(options.coversAllGroups() ? OptionalLong.of(1) : options.group(), service -> {
             requireTopic(service.describe());
-            StateMachineHandle handle = service.handle();
-            try (Subscription events = sequence == null
-                    ? handle.subscribe(topic, this::print)
-                    : handle.subscribe(topic, sequence, this::print)) {
-                ServiceFailure.resultOf(CompletableFuture.anyOf(done, events.end())
-                        .handle((any, failure) ->
-                                failure == null ? JsonAnswer.Kind.OK.because("") : JsonAnswer.ofFailure(failure)));
+            List<Subscription> all = options.coversAllGroups()
+                    ? service.groupIds().stream()
+                            .map(id -> subscribe(service.inGroup(id), id))
+                            .toList()
+                    : List.of(subscribe(service, null));
+            try {
+                var _ = ServiceFailure.await(CompletableFuture.anyOf(
+                        Stream.concat(Stream.of(done), all.stream().map(Subscription::end))
+                                .toArray(CompletableFuture<?>[]::new)));
                 return ExitCode.CLEAN;
+            } finally {
+                all.forEach(Subscription::close);
             }
         });
+    }
+
+    /** @param groupId null unless the output names it */
+    private Subscription subscribe(RunningService service, Long groupId) {
+        return sequence == null
+                ? service.handle().subscribe(topic, it -> print(groupId, it))
+                : service.handle().subscribe(topic, sequence, it -> print(groupId, it));
     }
 
     private void requireTopic(Json description) {
@@ -65,9 +79,10 @@ final class FollowCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Subscription.Event event) {
+    private synchronized void print(Long groupId, Subscription.Event event) {
         if (!done.isDone()) {
-            options.print(Json.object("sequence", event.sequence(), "event", Json.ofEncoded(event.payload())));
+            options.print(Json.object(
+                    "group", groupId, "sequence", event.sequence(), "event", Json.ofEncoded(event.payload())));
             if (!options.hasReader() || --count == 0) {
                 done.complete(null);
             }

@@ -2,10 +2,8 @@ package dev.seaworthy.cli.service;
 
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.client.KeyRouter;
-import dev.seaworthy.typed.codec.Json;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
+import java.util.function.ToIntBiFunction;
 import picocli.CommandLine.Option;
 
 /** The option with which a command routes by key, as a client of shards does. */
@@ -13,34 +11,33 @@ final class GroupsOption {
     @Option(
             names = "--groups",
             paramLabel = "N",
-            description = "The service is divided by key among the groups 1 to N. A row goes to the group of its key, "
-                    + "and a call to that of its first argument.")
+            description = "The service is divided by key among the groups 1 to N. Once it has recorded that number, "
+                    + "--all-groups does the same.")
     private Integer count;
 
-    /** Empty if the option is absent. */
-    Optional<KeyRouter> router(ServiceOptions options) {
+    /** Whether the command routes by key. */
+    boolean routes(ServiceOptions options) {
         if (count != null && options.group().isPresent()) {
             throw new BadInputException("give either --group or --groups");
         } else if (count != null && count < 1) {
             throw new BadInputException("--groups is at least 1, not " + count);
         }
-        return Optional.ofNullable(count).map(KeyRouter::new);
+        return count != null || options.coversAllGroups();
     }
 
-    /**
-     * The group of a key; empty unless it is a string or a whole number.
-     *
-     * @param isUuid whether the service reads it as one, and thus accepts other spellings than the hashed one
-     */
-    static OptionalLong groupOf(KeyRouter router, Json key, boolean isUuid) {
-        try {
-            if (!key.text().startsWith("\"")) {
-                return OptionalLong.of(router.groupOf(Long.parseLong(key.text())));
+    /** Runs the body of such a command with group 1, after that has named or confirmed the number of groups. */
+    int route(ServiceOptions options, ToIntBiFunction<RunningService, KeyRouter> body) {
+        return options.runIn(OptionalLong.of(1), first -> {
+            int known = first.groups();
+            if (count == null && known == 0) {
+                throw new BadInputException(
+                        "the service has not recorded a number of groups: give --groups N, or one --group");
             }
-            String text = key.as(String.class, "the key");
-            return OptionalLong.of(isUuid ? router.groupOf(UUID.fromString(text)) : router.groupOf(text));
-        } catch (IllegalArgumentException malformed) {
-            return OptionalLong.empty();
-        }
+            KeyRouter router = new KeyRouter(count == null ? known : count);
+            if (router.groups() != known) {
+                first.confirm(router);
+            }
+            return body.applyAsInt(first, router);
+        });
     }
 }

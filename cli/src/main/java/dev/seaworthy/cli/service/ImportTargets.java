@@ -1,15 +1,11 @@
 package dev.seaworthy.cli.service;
 
 import dev.seaworthy.client.KeyRouter;
-import dev.seaworthy.typed.codec.Fields;
-import dev.seaworthy.typed.codec.Json;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** Divides the items of an import into batches for its groups, or for its only service. Not thread-safe. */
 final class ImportTargets {
@@ -53,12 +49,11 @@ final class ImportTargets {
 
     final List<Target> all = new ArrayList<>();
 
-    private final Optional<KeyRouter> router;
-    private final Set<Json> uuidTables = new HashSet<>();
+    private final Optional<RowRouter> rows;
     private long heldBytes;
 
     ImportTargets(RunningService service, Optional<KeyRouter> router) {
-        this.router = router;
+        rows = router.map(it -> new RowRouter(it, service.describe()));
         if (router.isEmpty()) {
             all.add(new Target(service, 0));
             return;
@@ -66,12 +61,6 @@ final class ImportTargets {
         for (long id = 1; id <= router.get().groups(); id++) {
             all.add(new Target(service.inGroup(id), id));
         }
-        new Fields("the description", service.describe())
-                .find("tables").stream()
-                        .flatMap(it -> it.elements("the tables").stream())
-                        .map(it -> new Fields("a table", it))
-                        .filter(it -> it.get("key").equals(Json.of("UUID")))
-                        .forEach(it -> uuidTables.add(it.get("name")));
     }
 
     /** Passes on the items that are not written yet, in their order within each group. A large item is alone. */
@@ -97,17 +86,15 @@ final class ImportTargets {
     }
 
     private Target targetOf(ImportFile in, ImportFile.Item item) {
-        if (router.isEmpty()) {
+        if (rows.isEmpty()) {
             return all.get(0);
         }
-        Fields row = new Fields("the item", item.json());
-        OptionalLong group = row.has("table") && row.has("key")
-                ? GroupsOption.groupOf(router.get(), row.get("key"), uuidTables.contains(row.get("table")))
-                : OptionalLong.empty();
+        OptionalLong group = rows.get().groupOf(item.json());
         if (group.isEmpty()) {
             throw in.badLine(
                     item.line(),
-                    "--groups routes only rows whose key is a string, a whole number or a UUID: move other lines to a"
+                    "--groups routes only rows whose key begins with a string, a whole number or a UUID:"
+                            + " move other lines to a"
                             + " file of their own, and import that with --group ID");
         }
         return all.get((int) group.getAsLong() - 1);

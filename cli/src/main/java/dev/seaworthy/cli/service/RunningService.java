@@ -3,17 +3,22 @@ package dev.seaworthy.cli.service;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.InProcessClient;
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.service.application.JsonCaller;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
+import dev.seaworthy.typed.runtime.ShardedCaller;
 import dev.seaworthy.typed.runtime.StateInspector;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** A service in a running cluster. Its methods throw {@link ServiceFailure}. */
 final class RunningService implements ServiceReading {
+    private static final int GROUPS_PER_PAGE = 256;
+
     private final StateMachineHandle handle;
     private final JsonCaller caller;
     private final Runnable close;
@@ -45,6 +50,39 @@ final class RunningService implements ServiceReading {
     /** The service in another group of the same hosts. It shares this one's connections. */
     RunningService inGroup(long groupId) {
         return new RunningService(hosts, groupId);
+    }
+
+    /** The number of groups among which the service is divided by key; 0 if that is not recorded. For group 1. */
+    int groups() {
+        return groupsIn(describe());
+    }
+
+    static int groupsIn(Json description) {
+        return new Fields("the description", description)
+                .find("shard")
+                .map(it -> new Fields("the shard", it).get("groups", Integer.class))
+                .orElse(0);
+    }
+
+    /** All groups of the cluster. */
+    List<Long> groupIds() {
+        List<Long> ids = new ArrayList<>();
+        for (int size = -1; size < ids.size(); ) {
+            size = ids.size();
+            ServiceFailure.await(hosts.groups(ids.isEmpty() ? 0 : ids.getLast(), GROUPS_PER_PAGE))
+                    .forEach(it -> ids.add(it.groupId()));
+        }
+        return ids;
+    }
+
+    /** Records this number of groups in group 1, or fails if the service has another. */
+    void confirm(KeyRouter router) {
+        var _ = ServiceFailure.await(new ShardedCaller(router, hosts::group).confirm());
+    }
+
+    /** The same in all groups. */
+    void assignAll(KeyRouter router) {
+        var _ = ServiceFailure.await(new ShardedCaller(router, hosts::group).assignAll());
     }
 
     StateMachineHandle handle() {

@@ -42,7 +42,7 @@ final class ScanCommand implements Callable<Integer> {
     @Option(names = "--descending", description = "Begin with the highest key.")
     private boolean descending;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many rows; default: all.")
+    @Option(names = "--limit", paramLabel = "N", description = "At most so many rows of each group; default: all.")
     private long limit = Long.MAX_VALUE;
 
     @Mixin
@@ -63,12 +63,14 @@ final class ScanCommand implements Callable<Integer> {
                 "from", ServiceOptions.valueOf("--from", from),
                 "before", ServiceOptions.valueOf("--before", before),
                 "descending", descending);
-        return stored.read(
-                options,
-                parent.context,
-                service -> print(service, request, limit, options) > 0 || key == null
-                        ? ExitCode.CLEAN
-                        : options.fail(ExitCode.FOUND, "no row has this key"));
+        long[] rows = {0};
+        int exitCode = stored.read(options, parent.context, service -> {
+            rows[0] += print(service, request, limit, options);
+            return ExitCode.CLEAN;
+        });
+        return exitCode == ExitCode.CLEAN && key != null && rows[0] == 0
+                ? options.fail(ExitCode.FOUND, "no row has this key")
+                : exitCode;
     }
 
     /** Prints the pages of a scan, and returns the number of its items. */

@@ -3,12 +3,17 @@ package dev.seaworthy.cli.service;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
+import dev.seaworthy.typed.runtime.StateInspector;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,22 +83,22 @@ public final class ServiceCommand implements Runnable {
                 .flatMap(List::stream)
                 .map(it -> ServiceOptions.valueOf("an argument", it))
                 .toList();
-        OptionalLong group =
-                groups.router(options).map(it -> groupOf(it, values)).orElseGet(options::group);
-        return options.runIn(group, service -> options.print(service.call(method, key, values)));
-    }
-
-    private static OptionalLong groupOf(KeyRouter router, List<Json> arguments) {
-        OptionalLong group =
-                arguments.isEmpty() ? OptionalLong.empty() : GroupsOption.groupOf(router, arguments.get(0), false);
-        if (group.isEmpty()) {
-            throw new BadInputException("--groups needs a string or a whole number as the first argument: use --group");
-        } else if (GroupsOption.groupOf(router, arguments.get(0), true).orElse(group.getAsLong())
-                != group.getAsLong()) {
-            throw new BadInputException(
-                    "write the UUID in lower case; if it is a String, use --group " + group.getAsLong());
+        ToIntFunction<RunningService> call = service -> options.print(service.call(method, key, values));
+        if (!groups.routes(options)) {
+            return options.run(call);
         }
-        return group;
+        return groups.route(options, (first, router) -> {
+            Json resolved = first.query("$resolve", method, values);
+            if (!new Fields("the call", resolved).has("hasKey")) {
+                throw new BadInputException("group 1 runs release 0.6.0, which cannot route a call: name its --group");
+            }
+            Optional<String> ofCall = new Fields("the call", resolved).find("key", String.class);
+            return ofCall.isPresent()
+                    ? call.applyAsInt(first.inGroup(router.groupOf(ofCall.get())))
+                    : options.inEach(
+                            LongStream.rangeClosed(1, router.groups()).boxed().toList(),
+                            id -> call.applyAsInt(first.inGroup(id)));
+        });
     }
 
     @Command(
@@ -113,8 +118,10 @@ public final class ServiceCommand implements Runnable {
                     String sequence,
             @Option(names = "--no-sequence", description = "The whole numbers in the key are no ids from nextId.")
                     boolean noSequence,
+            @Mixin GroupsOption groups,
             @Mixin ServiceOptions options) {
         return correct(
+                groups,
                 options,
                 Json.object(
                         "table",
@@ -141,8 +148,10 @@ public final class ServiceCommand implements Runnable {
             @Parameters(paramLabel = "TABLE", description = "Its table.") String table,
             @Parameters(paramLabel = "KEY", description = "Its key.") String key,
             @Option(names = "--if", paramLabel = "VALUE", description = IF) String expected,
+            @Mixin GroupsOption groups,
             @Mixin ServiceOptions options) {
         return correct(
+                groups,
                 options,
                 Json.object(
                         "table",
@@ -153,13 +162,21 @@ public final class ServiceCommand implements Runnable {
                         ServiceOptions.valueOf("--if", expected)));
     }
 
-    private static int correct(ServiceOptions options, Json request) {
-        return options.run(service -> {
+    private static int correct(GroupsOption groups, ServiceOptions options, Json request) {
+        ToIntFunction<RunningService> correct = service -> {
             Json result = service.call("$correct", null, List.of(request));
             return new Fields("the result", result).has("before") || new Fields("the request", request).has("value")
                     ? options.print(result)
                     : options.fail(ExitCode.FOUND, "the row does not exist");
-        });
+        };
+        return !groups.routes(options)
+                ? options.run(correct)
+                : groups.route(
+                        options,
+                        (first, router) -> correct.applyAsInt(first.inGroup(new RowRouter(router, first.describe())
+                                .groupOf(request)
+                                .orElseThrow(() -> new BadInputException("the key neither is nor begins with a string,"
+                                        + " a whole number or a UUID: name its group with --group")))));
     }
 
     @Command(
@@ -167,20 +184,39 @@ public final class ServiceCommand implements Runnable {
             mixinStandardHelpOptions = true,
             description = "Let parked timers fire again. One that fails is parked again.")
     int retry(
-            @Parameters(paramLabel = "ID", arity = "1..*", description = "Their ids, as 'timers' lists them.")
-                    List<String> ids,
+            @Parameters(paramLabel = "ID", description = "Their ids, as 'timers' lists them.") List<String> given,
+            @Option(names = "--all", description = "All that are parked now.") boolean all,
             @Mixin ServiceOptions options) {
-        return options.run(service -> {
-            int exitCode = ExitCode.CLEAN;
-            for (String id : ids) {
+        if (all == (given != null)) {
+            throw new BadInputException("give either the ids of timers, or --all");
+        }
+        Set<String> missing = new LinkedHashSet<>(all ? List.of() : given);
+        int exitCode = options.run(service -> {
+            for (String id : all ? parkedIn(service) : given) {
                 if (service.call("$retryTimer", null, List.of(id)).as(Boolean.class, "the result")) {
+                    missing.remove(id);
                     options.print(Json.object("retried", id), "scheduled " + id + " again");
-                } else {
-                    exitCode = options.fail(ExitCode.FOUND, "no timer with the id " + id + " is parked");
                 }
             }
-            return exitCode;
+            return ExitCode.CLEAN;
         });
+        if (exitCode == ExitCode.CLEAN) {
+            missing.forEach(id -> options.fail(ExitCode.FOUND, "no timer with the id " + id + " is parked"));
+            return missing.isEmpty() ? exitCode : ExitCode.FOUND;
+        }
+        return exitCode;
+    }
+
+    private static List<String> parkedIn(RunningService service) {
+        List<String> ids = new ArrayList<>();
+        String next = null;
+        do {
+            StateInspector.Page page =
+                    service.scan(ScanCommand.pageOf(Json.object("all", "parked"), next, Long.MAX_VALUE));
+            page.items().forEach(it -> ids.add(new Fields("a timer", it).get("timer", String.class)));
+            next = page.next();
+        } while (next != null);
+        return ids;
     }
 
     @Command(
@@ -199,7 +235,7 @@ public final class ServiceCommand implements Runnable {
         return setSuspended(options, false);
     }
 
-    private static int setSuspended(ServiceOptions options, boolean isSuspended) {
+    static int setSuspended(ServiceOptions options, boolean isSuspended) {
         return options.run(service -> {
             service.call("$suspend", null, List.of(isSuspended));
             return options.print(

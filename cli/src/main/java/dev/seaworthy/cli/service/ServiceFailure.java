@@ -3,8 +3,10 @@ package dev.seaworthy.cli.service;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.service.application.JsonAnswer;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.codec.Json;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** A call of a service had no result. Its message is for the user. */
 final class ServiceFailure extends RuntimeException {
@@ -47,5 +49,16 @@ final class ServiceFailure extends RuntimeException {
             case UNAVAILABLE, TOO_MANY -> ExitCode.UNAVAILABLE;
             default -> ExitCode.BAD_INPUT;
         };
+    }
+
+    /** The result of a client's own request. */
+    static <T> T await(CompletableFuture<T> request) {
+        var _ = resultOf(request.handle((_, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            return cause instanceof CallFailedException e
+                    ? JsonAnswer.Kind.valueOf(e.kind().name()).because(e.getMessage())
+                    : cause == null ? JsonAnswer.Kind.OK.because("") : JsonAnswer.ofFailure(cause);
+        }));
+        return request.join();
     }
 }

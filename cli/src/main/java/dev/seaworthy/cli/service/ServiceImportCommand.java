@@ -73,6 +73,14 @@ final class ServiceImportCommand implements Callable<Integer> {
     @ParentCommand
     private ServiceCommand parent;
 
+    /** What is done with one file. */
+    private enum Pass {
+        CHECK,
+        WRITE,
+        BOTH
+    }
+
+    private Pass pass = Pass.BOTH;
     private ProgressLine progress;
 
     /** Whether the file has timers or messages, which must not act on half of the data. */
@@ -83,25 +91,59 @@ final class ServiceImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!Files.isRegularFile(file)) {
+        if (Files.isDirectory(file) && options.coversAllGroups()) {
+            return importFolder(file);
+        } else if (!Files.isRegularFile(file)) {
             throw new BadInputException(
                     Files.exists(file)
                             ? file + " is read several times, so it must be a plain file"
                             : "there is no file " + file);
         }
         progress = new ProgressLine(options.client.err(), parent.context);
-        Optional<KeyRouter> router = groups.router(options);
-        return options.runIn(router.isPresent() ? OptionalLong.of(1) : options.group(), service -> {
-            try {
-                // With another number of groups, each group would get other lines of the same file.
-                String id = idOfFile() + router.map(it -> "/" + it.groups()).orElse("");
-                return importInto(new ImportTargets(service, router), id);
-            } catch (IOException e) {
-                throw new BadInputException("cannot import " + file + ": " + e, e);
-            } finally {
-                progress.erase();
-            }
+        return groups.routes(options)
+                ? groups.route(options, (first, router) -> importInto(first, Optional.of(router)))
+                : options.run(service -> importInto(service, Optional.empty()));
+    }
+
+    /** No group may deliver a message before all others have their data. */
+    private int importFolder(Path folder) {
+        List<Long> groupIds = ExportCommand.groupIdsIn(folder);
+        Optional<KeyRouter> router = ExportCommand.routerIn(folder);
+        boolean resumes = !staysSuspended;
+        staysSuspended = true;
+        int exitCode = importEach(folder, groupIds, Pass.CHECK);
+        if (exitCode != ExitCode.CLEAN || onlyChecks) {
+            return exitCode;
+        }
+        exitCode = options.runIn(OptionalLong.of(1), first -> {
+            router.ifPresent(first::assignAll);
+            return ExitCode.CLEAN;
         });
+        exitCode = exitCode == ExitCode.CLEAN ? importEach(folder, groupIds, Pass.WRITE) : exitCode;
+        return exitCode == ExitCode.CLEAN && resumes
+                ? options.inEach(groupIds, _ -> ServiceCommand.setSuspended(options, false))
+                : exitCode;
+    }
+
+    private int importEach(Path folder, List<Long> groupIds, Pass next) {
+        pass = next;
+        return options.inEach(groupIds, id -> {
+            file = ExportCommand.fileOf(folder, id);
+            lines = 0;
+            return call();
+        });
+    }
+
+    private int importInto(RunningService service, Optional<KeyRouter> router) {
+        try {
+            // With another number of groups, each group would get other lines of the same file.
+            String id = idOfFile() + router.map(it -> "/" + it.groups()).orElse("");
+            return importInto(new ImportTargets(service, router), id);
+        } catch (IOException e) {
+            throw new BadInputException("cannot import " + file + ": " + e, e);
+        } finally {
+            progress.erase();
+        }
     }
 
     private String idOfFile() throws IOException {
@@ -121,9 +163,11 @@ final class ServiceImportCommand implements Callable<Integer> {
             readProgress(target, id);
         }
         if (targets.all.stream().allMatch(it -> it.isComplete)) {
-            return options.fail(
-                    ExitCode.FOUND, "the import of this file is complete; to write it again, add --restart");
-        } else if (!targets.all.stream().allMatch(it -> it.continues)) {
+            return pass != Pass.BOTH
+                    ? ExitCode.CLEAN
+                    : options.fail(
+                            ExitCode.FOUND, "the import of this file is complete; to write it again, add --restart");
+        } else if (pass != Pass.WRITE && !targets.all.stream().allMatch(it -> it.continues)) {
             check(targets);
         }
         Map<String, Long> raised = sequences.resolve(
@@ -134,6 +178,9 @@ final class ServiceImportCommand implements Callable<Integer> {
             return options.print(
                     Json.object("valid", lines),
                     "checked " + NumberFormats.count(lines, "line") + "; nothing was written");
+        }
+        if (pass == Pass.CHECK) {
+            return ExitCode.CLEAN;
         }
         lines = targets.all.stream().mapToLong(it -> it.written).sum();
         if (targets.all.stream().anyMatch(it -> it.continues)) {

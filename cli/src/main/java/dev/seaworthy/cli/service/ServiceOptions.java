@@ -7,7 +7,11 @@ import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.typed.codec.InvalidValueException;
 import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.codec.LimitExceededException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.LongToIntFunction;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,11 +21,29 @@ final class ServiceOptions {
     @Option(names = "--group", paramLabel = "ID", description = "The group, in a cluster of hosts.")
     private Long group;
 
+    @Option(
+            names = "--all-groups",
+            description = "All groups of a cluster of hosts. A call or a row with a key goes to the group of that key.")
+    private boolean allGroups;
+
     @Mixin
     ClientOptions client;
 
+    /** The group whose turn it is among all; null at other times. */
+    private Long current;
+
+    /** Whether the command has yet to be repeated for each group. */
+    boolean coversAllGroups() {
+        if (allGroups && group != null) {
+            throw new BadInputException("give either --group or --all-groups");
+        }
+        return allGroups && current == null;
+    }
+
     OptionalLong group() {
-        if (group != null && group < 1) {
+        if (current != null) {
+            return OptionalLong.of(current);
+        } else if (group != null && group < 1) {
             throw new BadInputException("the id of a service's group is at least 1, not " + group);
         }
         return group == null ? OptionalLong.empty() : OptionalLong.of(group);
@@ -29,7 +51,29 @@ final class ServiceOptions {
 
     /** Runs the body of a command; a failure is reported in one line and by the exit code. */
     int run(ToIntFunction<RunningService> body) {
-        return runIn(group(), body);
+        return coversAllGroups()
+                ? runIn(OptionalLong.of(1), any -> inEach(any.groupIds(), id -> body.applyAsInt(any.inGroup(id))))
+                : runIn(group(), body);
+    }
+
+    /** Repeats a part of a command for each group, whose id its output then has. Returns the highest exit code. */
+    int inEach(List<Long> groupIds, LongToIntFunction part) {
+        int exitCode = ExitCode.CLEAN;
+        for (long id : groupIds) {
+            current = id;
+            try {
+                exitCode = Math.max(exitCode, part.applyAsInt(id));
+            } catch (ServiceFailure e) {
+                exitCode = Math.max(exitCode, fail(e.exitCode, e.getMessage()));
+            } finally {
+                current = null;
+            }
+        }
+        return exitCode;
+    }
+
+    private String prefix() {
+        return current == null ? "" : "group " + current + ": ";
     }
 
     /** The same in another group than that of {@code --group}. */
@@ -44,14 +88,25 @@ final class ServiceOptions {
     int fail(int exitCode, String message) {
         client.out().flush();
         client.err()
-                .println("seaworthy service: " + TerminalEscaper.inMessages().line(message));
+                .println("seaworthy service: " + TerminalEscaper.inMessages().line(prefix() + message));
         return exitCode;
     }
 
     /** Prints a line of JSON or text. */
     int print(Object line) {
-        client.out().println(TerminalEscaper.onOutput().line(line.toString()));
+        Object shown = line instanceof Json json ? withGroup(current, json) : prefix() + line;
+        client.out().println(TerminalEscaper.onOutput().line(shown.toString()));
         return ExitCode.CLEAN;
+    }
+
+    /** @param groupId null for none */
+    static Json withGroup(Long groupId, Json json) {
+        if (groupId == null) {
+            return json;
+        }
+        Map<String, Object> fields = new LinkedHashMap<>(Map.of("group", groupId));
+        fields.putAll(json.text().startsWith("{") ? json.fields("the output") : Map.of("result", json));
+        return Json.of(fields);
     }
 
     /** Prints a result in the form that was asked for. */

@@ -70,7 +70,7 @@ interface Library {
         static final Table<Long, Loan> LOANS = Table.of("loans", Long.class, Loan.class);
         static final Index<String, Long, Loan> BY_READER = LOANS.index("byReader", String.class, Loan::reader);
         static final Index<String, Long, Loan> BY_BOOK =
-                LOANS.index("byBook", String.class, Loan::book).unique();
+                LOANS.index("byBook", String.class, Loan::book).uniquePerGroup();
         static final Table<Slot, BigDecimal> SLOTS = Table.of("slots", Slot.class, BigDecimal.class);
         static final Outbox<String> MAILS = Outbox.of("mails", String.class);
         static final Service<Library> CLOSED = Service.of(Library.class, Rules::new);

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.typed;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -269,7 +270,14 @@ class MovedServiceTest {
                     snapshot("restore", all, "--suspended", endpoints).expect(2).err();
             assertTrue(exists.contains("restore " + all.resolve("group-1")), exists);
             snapshot("restore", all, "--suspended", "--replace", endpoints).expect(0);
-            assertSameState(all.resolve("group-1"), save(home.resolve("again"), hosts.endpoints(), 1), true);
+            // The restore of a folder executes commands of its own, so only the position and the time differ.
+            try (StoredService old = open(all.resolve("group-1"));
+                    StoredService restored = open(save(home.resolve("again"), hosts.endpoints(), 1))) {
+                assertEquals(
+                        old.state().rows().digest(), restored.state().rows().digest());
+                assertEquals(2, restored.state().version());
+                assertNotNull(restored.state().rows().get(State.SUSPENDED_KEY));
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.typed.Deployment.Kind;
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.typed.Index;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
@@ -208,7 +209,14 @@ class ServiceImportTest {
 
             Shell.run((command + " --sequence=loans=loan").split(" ")).expect(0);
 
-            assertNextLoan(10, hosts);
+            // Each group continues at the first id that it owns.
+            assertEquals(
+                    List.of(2L, 2L, 2L, 2L, 1L),
+                    LongStream.rangeClosed(10, 14)
+                            .map(new KeyRouter(2)::groupOf)
+                            .boxed()
+                            .toList());
+            assertNextLoan(14, hosts);
             assertEquals(10, second.blocking().lend("ann", "Ada", 7, Duration.ofDays(1)));
         }
     }

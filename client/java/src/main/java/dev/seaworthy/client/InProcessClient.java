@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
+import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
@@ -39,6 +40,11 @@ public final class InProcessClient {
     /** Closes a result of {@link #ofHosts}. */
     public static void shutdown(GroupClient ofHosts) {
         ofHosts.shutdown();
+    }
+
+    /** The exception with which a handle fails its future. */
+    public static StateMachineException exceptionOf(RequestOutcome.Failure failure) {
+        return new StateMachineException(failure);
     }
 
     /** The calls of the state machine. */

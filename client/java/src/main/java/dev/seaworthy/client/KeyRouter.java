@@ -8,9 +8,9 @@ import java.util.zip.CRC32;
  * Maps keys to the groups 1 to {@code groups}. The group of a key is {@code 1 + crc32(text) % groups}, with the
  * unsigned CRC-32 of zlib over the key's text in UTF-8. No release will change that, because stored data depends on it.
  *
- * <p>Immutable and deterministic, so the rules of a service may use it to address another group.
+ * <p>Immutable and deterministic.
  *
- * @param groups must stay the same for as long as the data exists
+ * @param groups must be the same in all clients
  */
 public record KeyRouter(int groups) {
     /** @throws IllegalArgumentException if the number is not positive */

@@ -54,7 +54,8 @@ public final class Shards {
 
     /**
      * Creates the groups that are missing, as {@link GroupClient#createGroup(long, int)} does, and leaves the others as
-     * they are. May be repeated after a failure, and called by several processes at once.
+     * they are. A typed service itself refuses a client with another number than its own. May be repeated after a
+     * failure, and called by several processes at once.
      *
      * @return completed with this object when all groups exist
      */

@@ -1,7 +1,9 @@
 package dev.seaworthy.spring;
 
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.Shards;
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
@@ -11,8 +13,11 @@ import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Relay;
 import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.runtime.ShardedCaller;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -104,24 +109,55 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         GroupServer host = startInterruptibly(server::start);
         if (!Boolean.TRUE.equals(properties.join())) {
             // A host must also start without a quorum, so the creation may have to go on in the background.
-            createGroups(host)
+            String objection = createGroups(host, service)
                     .completeOnTimeout(null, CREATION_SECONDS, TimeUnit.SECONDS)
                     .join();
+            if (objection != null) {
+                host.close();
+                throw new SetupException(objection, "Correct seaworthy.groups.");
+            }
         }
         return host;
     }
 
-    private CompletableFuture<Shards> createGroups(GroupServer host) {
+    /** The keys of a sole group do not show that it is one, so its number is recorded first. */
+    private static CompletableFuture<Boolean> confirm(Shards shards, boolean isSoleGroup) {
+        CompletableFuture<Boolean> isUndivided = isSoleGroup
+                ? ShardedCaller.isInUseUndivided(shards.group(1))
+                : CompletableFuture.completedFuture(false);
+        return isUndivided
+                .exceptionally(_ -> false)
+                .thenCompose(it -> it
+                        ? new ShardedCaller(new KeyRouter(1), shards::group).confirm()
+                        : CompletableFuture.completedFuture(false))
+                .thenCompose(_ -> new ShardedCaller(shards.router(), shards::group).confirm());
+    }
+
+    /** Yields the reason if the service has another number of groups. No further group is created then. */
+    private CompletableFuture<String> createGroups(GroupServer host, Service<?> service) {
         if (isDestroyed) {
             return CompletableFuture.completedFuture(null);
         }
+        Shards shards = host.client().shards(properties.groups());
         return host.client()
-                .shards(properties.groups())
-                .createAll(properties.replicasPerGroup())
+                .groups(0, 2)
+                .thenCompose(
+                        existing -> existing.isEmpty() || existing.getFirst().groupId() > 1
+                                ? CompletableFuture.completedFuture(false)
+                                : confirm(shards, existing.size() == 1))
+                .thenCompose(_ -> shards.createAll(properties.replicasPerGroup()))
+                .thenCompose(_ -> ServiceClient.of(service.type(), shards).assignGroups())
+                .<String>thenApply(_ -> null)
                 .exceptionallyComposeAsync(
                         failure -> {
+                            if (failure.getCause() instanceof CallFailedException e
+                                    && e.kind() == StateMachineException.Kind.REFUSED
+                                    && e.getCause() == null) {
+                                LOG.error("All calls of this host are refused: {}", e.getMessage());
+                                return CompletableFuture.completedFuture(e.getMessage());
+                            }
                             LOG.warn("Trying again to create the missing Seaworthy groups: {}", failure.getMessage());
-                            return createGroups(host);
+                            return createGroups(host, service);
                         },
                         CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS));
     }

@@ -292,6 +292,18 @@ class StarterTest {
             assertEquals(ReadinessState.ACCEPTING_TRAFFIC, availability.getReadinessState());
             assertEquals(LivenessState.CORRECT, availability.getLivenessState());
         }
+        Throwable refusal = assertThrows(
+                RuntimeException.class,
+                () -> run(
+                        List.of(ClinicApplication.class),
+                        "--seaworthy.groups=8",
+                        "--seaworthy.log-store=segments",
+                        "--seaworthy.node-id=1",
+                        "--seaworthy.members=1=127.0.0.1:0",
+                        "--seaworthy.client-address=127.0.0.1:0",
+                        "--seaworthy.directory=" + data));
+        String reason = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+        assertTrue(reason.contains("has 4 groups, not 8"), reason);
     }
 
     private static ConfigurableApplicationContext run(List<Class<?>> sources, String... arguments) {

@@ -99,6 +99,11 @@ public class ForwardingEvaluator implements Evaluator {
     }
 
     @Override
+    public long outboxIndex() {
+        return inner.outboxIndex();
+    }
+
+    @Override
     public void onLeadership(boolean leads) {
         inner.onLeadership(leads);
     }

@@ -18,6 +18,7 @@ public final class ReferenceMachine implements RemainingTimers.Reference {
     private final Supplier<StateMachine> machines;
     private final ExecutionLog log;
     private final ViolationSink sink;
+    private final StateMachine machine;
     private final MonitoredMachine monitored;
     private final RecordedMachine recorded;
     private final ApplicationStateMachine application;
@@ -28,10 +29,15 @@ public final class ReferenceMachine implements RemainingTimers.Reference {
         this.machines = machines;
         this.log = log;
         this.sink = sink;
-        StateMachine machine = machines.get();
+        machine = machines.get();
         monitored = new MonitoredMachine(machine, "the reference", sink);
         recorded = new RecordedMachine(machine, monitored, /* upgrades= */ false);
         application = new ApplicationStateMachine(recorded, limits);
+    }
+
+    /** The user's state machine, for inspection only. */
+    public StateMachine machine() {
+        return machine;
     }
 
     /** Executes the next command and adds it to the log, unless the state machine throws, which is a violation. */

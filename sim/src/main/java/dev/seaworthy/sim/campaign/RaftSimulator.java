@@ -11,6 +11,7 @@ import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ServiceScenarios;
+import dev.seaworthy.sim.scenario.ShardScenarios;
 import dev.seaworthy.sim.scenario.Variation;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -43,8 +44,9 @@ public final class RaftSimulator implements Simulator {
             case 9, 13, 19 ->
                 GroupScenarioGenerator.generate(
                         seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.IN_MIXTURE);
-            case 8, 14 -> ServiceScenarios.ofMembers(seed);
+            case 8 -> ServiceScenarios.ofMembers(seed);
             case 18 -> ServiceScenarios.ofHosts(seed);
+            case 14 -> ShardScenarios.ofBank(seed);
             case 0, 5, 10, 15 ->
                 prefersOverlap
                         ? GroupScenarioGenerator.generate(

@@ -14,6 +14,7 @@ import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.world.World;
 import java.util.Arrays;
+import java.util.List;
 
 /** Observes one attempt at one process, and informs the oracles of its group. */
 public final class CallMonitor implements AttemptMonitor {
@@ -139,6 +140,13 @@ public final class CallMonitor implements AttemptMonitor {
 
     private boolean isUnknownToHost() {
         return process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
+    }
+
+    /** The attempt that has given an answer. */
+    public static CallMonitor sourceOf(byte[] result, List<CallMonitor> attempts) {
+        return attempts.stream()
+                .reduce((a, b) -> b.indexOfAnswer(result) >= a.indexOfAnswer(result) ? b : a)
+                .orElseThrow();
     }
 
     /** The index that an answer reflects, if this attempt may have given it; otherwise 0. */

@@ -17,7 +17,9 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.application.ExecutionLog;
+import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.PublishingMachine;
+import dev.seaworthy.sim.application.RecordedMachine;
 import dev.seaworthy.sim.application.ReferenceMachine;
 import dev.seaworthy.sim.application.RemainingTimers;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -208,6 +210,11 @@ public final class GroupGhost implements DurableView, ViolationSink {
             history.onExecuted(entry, result);
         } else {
             reference.apply(entry);
+            if (cluster.workload != null
+                    && id <= cluster.workload.groups()
+                    && cluster.groups.get(id).equals(this)) {
+                cluster.workload.onExecuted(this, reference.machine());
+            }
         }
     }
 
@@ -228,12 +235,17 @@ public final class GroupGhost implements DurableView, ViolationSink {
     /** The group is restored, and its state must be that of this log. */
     public void inherit(List<LogEntry> log) {
         history.inheritProposals();
-        ApplicationStateMachine machine = new ApplicationStateMachine(newStateMachine(), limits);
+        StateMachine own = newStateMachine();
+        ApplicationStateMachine machine = new ApplicationStateMachine(
+                reference == null
+                        ? own
+                        : new RecordedMachine(own, new MonitoredMachine(own, "the backup", this), cluster.upgrades()),
+                limits);
         for (LogEntry entry : log) {
             if (durable != null) {
                 durable.apply(entry);
             } else if (entry.kind() == EntryKind.COMMAND) {
-                history.onExecuted(entry, machine.apply(entry.index(), entry.timeNanos(), entry.payload()));
+                onExecuted(entry, machine.apply(entry.index(), entry.timeNanos(), entry.payload()));
             }
         }
         inheritance =

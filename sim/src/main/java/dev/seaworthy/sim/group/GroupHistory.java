@@ -121,7 +121,9 @@ public final class GroupHistory {
         this.group = group;
         waitingCallsMax = SimEvaluation.limitsOf(world).waitingCallsMax();
         events = new PublishedEvents(group);
-        specification = cluster.subject.specification(group);
+        specification = cluster.workload == null
+                ? cluster.subject.specification(group)
+                : cluster.workload.specificationOf(group);
         random = new KeyedRandom(world.draws().bits(RandomStream.WORKLOAD, group.id, 0, 0));
         if (group.previous != null) {
             clients = group.previous.history.clients;

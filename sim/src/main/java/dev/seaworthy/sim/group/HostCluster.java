@@ -55,6 +55,9 @@ public final class HostCluster implements ServedHosts {
 
     public final World world;
 
+    /** Null unless the groups form one service. */
+    public final GroupWorkload workload;
+
     /** Whether the final disaster has begun. No further fault of the scenario follows. */
     public boolean isInDisaster;
 
@@ -85,6 +88,7 @@ public final class HostCluster implements ServedHosts {
         groups.put(GroupCatalog.GROUP_ID, catalogGroup);
         clients = new ClientNetwork(world, this, catalogGroup.oracles::committedConfiguration);
         sharedClient = new SimGroupClient(clients, 0);
+        workload = subject instanceof GroupWorkload.Source source ? source.workloadOf(this) : null;
         for (int node = 1; node <= scenario.nodes(); node++) {
             hosts.add(new SimHost(this, node, node <= scenario.voters() ? founders : Configuration.NONE));
         }

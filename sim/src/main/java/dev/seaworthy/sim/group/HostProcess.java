@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.digest.DigestOptions;
+import dev.seaworthy.engine.evaluation.OutboxListener;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostObserver;
 import dev.seaworthy.engine.group.HostPorts;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * One process of a machine: the real host and storage, and the runtime around them in virtual time. It also checks that
@@ -100,10 +102,11 @@ public final class HostProcess implements HostObserver {
         // After a pause, the host may run once before it gets what has arrived in the meantime.
         loop = new ProcessLoop(world, machine.id, number, this::onTimer, () -> run(machine.draws.percent(50)));
         SimEvaluation evaluation = new SimEvaluation(world, machine.id, number);
+        LongFunction<OutboxListener> relays = cluster.workload == null ? null : cluster.workload.relaysOf(this);
         applications = new RunningApplications(
                 cluster.answerBytesMax(),
                 cluster.eventBytesMax(),
-                replicas::get,
+                id -> relays == null ? replicas.get(id) : new MonitoredRelay(replicas.get(id), relays.apply(id)),
                 world.machine(machine.id).clock()::epochMillis,
                 (groupId, tasks) -> evaluation.portsOf(
                         groupId,

@@ -47,7 +47,7 @@ public final class SimHost implements Node {
     public HostProcess process;
 
     /** Whether its processes run the state machine from which the run upgrades. */
-    boolean runsPreviousCode;
+    public boolean runsPreviousCode;
 
     /** Whether it runs release 0.3.0, as far as its bundles show. */
     public boolean runsOldRelease;

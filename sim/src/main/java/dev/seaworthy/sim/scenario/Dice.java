@@ -61,7 +61,8 @@ final class Dice {
         RESTARTED_TRANSFER(64),
         FAILED_HANDOVER(65),
         FLOODS(66),
-        ONE_WAY_FAULT(67);
+        ONE_WAY_FAULT(67),
+        SHARDS(68);
 
         private final int code;
 

@@ -68,7 +68,13 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         SUBSCRIBE,
 
         /** Hosts of the group are lost while clients call it. The operator recovers it, or restores a backup. */
-        LOSE_HOSTS;
+        LOSE_HOSTS,
+
+        /** The operator saves all groups of a service that is divided by key. */
+        SAVE_ALL,
+
+        /** The same, and a little later, the operator restores them in place. */
+        RESTORE_ALL;
 
         /** Its name in reports. */
         public String word() {

@@ -7,8 +7,10 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.group.GroupWorkload;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ShardScenarios;
 import dev.seaworthy.sim.shrink.Shrinker;
 import java.util.List;
 import java.util.Objects;
@@ -139,6 +141,9 @@ public final class GroupSimulation implements SeededSimulation {
     @Override
     public Scenario scenario(long seed) {
         ApplicationCode code = subject.application();
+        if (subject.workload() instanceof GroupWorkload.Source) {
+            return ShardScenarios.forUser(seed, groupsMax, code.upgrades());
+        }
         return GroupScenarioGenerator.forUser(
                 seed, groupsMax, code instanceof ApplicationCode.Durable, code != null && code.upgrades());
     }

@@ -2,8 +2,12 @@ package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A client's opportunity to make a call. Provides the client's number, its last answer and random draws. A draw depends
@@ -19,6 +23,9 @@ public final class Turn {
     private final KeyedRandom draws;
     private long drawn;
 
+    /** Takes nanoseconds; null unless the client has a thread. */
+    private LongConsumer sleeper;
+
     /** What a client has seen before its turn. */
     record Observations(Call lastCall, Object lastAnswer, Map<String, List<byte[]>> events) {}
 
@@ -27,6 +34,29 @@ public final class Turn {
         this.number = number;
         this.observed = observed;
         this.draws = draws;
+    }
+
+    /** A turn of a client that can wait for so many nanoseconds. Internal: not part of the supported API. */
+    @ApiStatus.Internal
+    public static Turn withSleep(int client, long number, KeyedRandom draws, LongConsumer sleeper) {
+        Turn turn = new Turn(client, number, new Observations(null, null, new TreeMap<>()), draws);
+        turn.sleeper = sleeper;
+        return turn;
+    }
+
+    /**
+     * Lets this much simulated time pass, in which other clients, timers and faults go on. It takes little real time.
+     *
+     * @throws IllegalStateException unless the turn is one of a {@code ShardedSimulation}
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public void sleep(Duration time) {
+        if (sleeper == null) {
+            throw new IllegalStateException("only the clients of ServiceSimulation.inShards can sleep");
+        } else if (time.isNegative()) {
+            throw new IllegalArgumentException("a client cannot sleep for " + time);
+        }
+        sleeper.accept(time.toNanos());
     }
 
     /** The client, from 1. */

@@ -7,6 +7,8 @@ import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.group.GroupWorkload;
+import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
@@ -24,7 +26,7 @@ import java.util.function.Function;
  */
 record UserSubject(
         UserMachine machine, Function<String, Call> timers, Workload workload, List<Call> closing, Model<?> model)
-        implements Subject {
+        implements Subject, GroupWorkload.Source {
     UserSubject {
         closing = List.copyOf(closing);
     }
@@ -86,6 +88,11 @@ record UserSubject(
     @Override
     public long closingOperations(WorkloadSpec spec) {
         return closing.size();
+    }
+
+    @Override
+    public GroupWorkload workloadOf(HostCluster cluster) {
+        return workload instanceof GroupWorkload.Source source ? source.workloadOf(cluster) : null;
     }
 
     @Override

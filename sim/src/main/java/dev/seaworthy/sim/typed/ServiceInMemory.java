@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  * Production's state machine of a service, in which a call can hang, or that lacks outcomes as release 0.5.0 did. Not
  * thread safe.
  */
-record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
+public record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
         implements InMemoryStateMachine, EvaluatingHandler, CompleteDigest {
     private static final String HANGING = Cells.Action.HANG.name();
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.junit;
 
 import dev.seaworthy.junit.typed.ServiceSimulation;
+import dev.seaworthy.junit.typed.ShardedSimulation;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
@@ -48,6 +49,8 @@ public final class Trial {
 
         /** By the number of the simulation within the test. */
         private final Map<Integer, List<String>> untestedMethods = new TreeMap<>();
+
+        private final Map<Integer, List<String>> unreached = new TreeMap<>();
 
         /** Every range of seeds finds the same mistakes in the code of a service. */
         private final Set<String> warnings = new TreeSet<>();
@@ -122,17 +125,42 @@ public final class Trial {
      */
     public void run(ServiceSimulation<?> simulation) {
         run(simulation.inOneGroup());
-        if (sequence != null && saved == null) {
-            List<String> untested = sequence.untestedMethods.computeIfAbsent(
-                    runs, first -> new ArrayList<>(simulation.untestedMethods()));
-            untested.retainAll(simulation.untestedMethods());
-            if (toSeed == sequence.lastSeed && !untested.isEmpty()) {
-                System.getLogger(ServiceSimulation.class.getName())
-                        .log(
-                                System.Logger.Level.WARNING,
-                                sequence.method + " has not tested " + untested + ": no call of them has succeeded");
-            }
+        warnOfUntested(simulation.untestedMethods());
+    }
+
+    /**
+     * The same for a service in shards.
+     *
+     * @throws AssertionFailedError also if no seed has reached a {@linkplain ShardedSimulation#sometimes situation}
+     */
+    public void run(ShardedSimulation<?> simulation) {
+        run(simulation.onHosts());
+        warnOfUntested(simulation.untestedMethods());
+        List<String> unreached = inAllSeeds(sequence == null ? null : sequence.unreached, simulation.unreached());
+        if (!unreached.isEmpty()) {
+            throw new AssertionFailedError(
+                    "no seed has reached " + unreached + ": add calls that lead there, or seeds");
         }
+    }
+
+    private void warnOfUntested(List<String> methods) {
+        List<String> untested = inAllSeeds(sequence == null ? null : sequence.untestedMethods, methods);
+        if (!untested.isEmpty()) {
+            System.getLogger(ServiceSimulation.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            sequence.method + " has not tested " + untested + ": no call of them has succeeded");
+        }
+    }
+
+    /** After the last range of seeds, returns what all ranges have lacked; before, nothing. */
+    private List<String> inAllSeeds(Map<Integer, List<String>> earlier, List<String> lacking) {
+        if (sequence == null || saved != null) {
+            return List.of();
+        }
+        List<String> always = earlier.computeIfAbsent(runs, _ -> new ArrayList<>(lacking));
+        always.retainAll(lacking);
+        return toSeed == sequence.lastSeed ? always : List.of();
     }
 
     private void runAny(SeededSimulation simulation) {

@@ -25,6 +25,7 @@ public final class PatchedClassLoader extends ClassLoader {
             "dev.seaworthy.kv.",
             "dev.seaworthy.server.",
             "dev.seaworthy.retry.",
+            "dev.seaworthy.client.",
             "dev.seaworthy.typed.",
             "dev.seaworthy.sim.");
     private static final List<String> SHARED =

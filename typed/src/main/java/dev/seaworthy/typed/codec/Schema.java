@@ -95,6 +95,11 @@ public final class Schema {
         return schema;
     }
 
+    /** The version of the code that it describes. */
+    public int version() {
+        return version;
+    }
+
     public Place root(String name, int since) {
         return new Place(null, name, since);
     }

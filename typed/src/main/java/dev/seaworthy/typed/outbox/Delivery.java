@@ -7,6 +7,7 @@ import dev.seaworthy.typed.runtime.OutboxAdministration.Channel;
 import dev.seaworthy.typed.runtime.OutboxAdministration.Message;
 import dev.seaworthy.typed.runtime.Request;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One pass over a channel: reads its first messages, delivers them one after the other, and acknowledges them together.
@@ -75,7 +76,21 @@ public record Delivery(long sender, Channel channel, Phase phase, List<Message> 
     }
 
     public static byte[] encode(Invocation call) {
-        return new Request(call).encode(CONTRACT).bytes();
+        return encode(call, Request.ANY_TERM);
+    }
+
+    /** A call without an effect on the channel, in which the sender notices that its hold has expired. */
+    Invocation emptyAcknowledgement() {
+        return call("$acknowledge", channel, 0L, false);
+    }
+
+    static byte[] encode(Invocation call, long term) {
+        return new Request(call, term, 0, null, Map.of()).encode(CONTRACT).bytes();
+    }
+
+    /** Whether the call must be made in the term of the pass: a restore may have undone what it acknowledges. */
+    boolean needsFencing() {
+        return channel.group() > 0 && (phase == Phase.ACKNOWLEDGE || phase == Phase.REJECT);
     }
 
     /** @param result that of the call; true for a handler that has returned, and false for a deleted group */

@@ -43,13 +43,17 @@ record Administrator(Definition definition, State state, OpenTransaction tx) imp
         if (count < required || count > method.arguments().size()) {
             throw new InvalidInput(name + " takes " + method.arguments().size() + " arguments, not " + count);
         }
-        checked(() -> Request.decode(contract, method.kind(), request, definition.contract.version()));
+        Request call = checked(() -> Request.decode(contract, method.kind(), request, definition.contract.version()));
         return Json.object(
                 "query",
                 method.kind() == ServiceMethod.Kind.QUERY,
                 // As for a typed client, the first command waits until a new cluster has the version of its code.
                 "version",
-                state.position() == 0 ? definition.contract.version() : 1);
+                state.position() == 0 ? definition.contract.version() : 1,
+                "key",
+                call.invocation().key(),
+                "hasKey",
+                call.invocation().key() != null);
     }
 
     @Override

@@ -20,7 +20,7 @@ record BackgroundTasks(Definition definition, OpenTransaction tx) implements Bac
     static final PendingTimer AFTER_UPGRADE =
             new PendingTimer(0, "[\"$upgraded\",[]]".getBytes(StandardCharsets.UTF_8));
 
-    private static final byte[] READY = {'1'};
+    static final byte[] READY = {'1'};
 
     // One step delays the commands of its group, and is one outcome.
     private static final int STEP_ROWS_MAX = 1_000;

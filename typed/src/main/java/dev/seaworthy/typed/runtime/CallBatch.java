@@ -27,6 +27,12 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
     private static final long RETRY_MILLIS_MIN = 100;
     private static final long RETRY_MILLIS_MAX = 10_000;
 
+    /** The built-in commands that do not count as the first command of a group. */
+    private static final Set<String> PREPARATIONS = Set.of("$assign", "$hold");
+
+    /** Those that keep the digest of a restored copy, by which an operator verifies it. */
+    private static final Set<String> KEEP_DIGEST = Set.of("$suspend", "$hold");
+
     private final SchemaGuard schemas;
     private final GrowthLimit growth;
     private final Evaluator.Basis basis;
@@ -123,7 +129,11 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     new ContainedCall(CallBatch.this, new AuthenticatedRequest(sender, request), call.timerId());
             method = contained.method;
             Execution.Result result;
-            if (earlierAnswer.isPresent()) {
+            if (incoming != null && new DeliveryHold(newTransaction()).isActive()) {
+                // Also one that was executed: its sender would delete it, and a restore may undo the execution.
+                incoming = null;
+                result = Execution.Result.without(state, DeliveryHold.refusal(0), null);
+            } else if (earlierAnswer.isPresent()) {
                 incoming = null;
                 result = Execution.Result.without(state, IncomingMessage.reply(0, earlierAnswer.get()), null);
             } else if (call.timedOut()) {
@@ -158,6 +168,10 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                 write(hasRoomFor(park) ? park : this::postponeTimer);
             }
             byte[] reply = incoming == null ? result.reply() : consume(contained, result);
+            // The user's first command has yet to wait for the version of its code.
+            isEarly |= isFirst
+                    && (PREPARATIONS.contains(method)
+                            || Reply.statusOf(Reply.withoutPosition(reply)).equals(Reply.UNASSIGNED));
             state = new State(state.rows(), isEarly ? 0 : state.position(), state.version(), state.epochMillis());
             CallOutcome outcome = new CallOutcome(
                     contained.method,
@@ -230,8 +244,12 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
                     state.position() + 1,
                     Math.max(state.version(), basis.version()),
                     Dispatcher.timeFrom(earliestMillis, basis.epochMillis()));
-            // Suspending and resuming keep the digest, by which an operator verifies a restored copy.
-            if (idFloor > 0 && !Decoder.firstStringOf(request).equals("$suspend")) {
+            if (idFloor > 0) {
+                write(tx -> new DeliveryHold(tx).noticeRestore(idFloor));
+            }
+            if (idFloor > 0
+                    && !KEEP_DIGEST.contains(Decoder.firstStringOf(
+                            AuthenticatedRequest.decode(request).bytes()))) {
                 write(tx -> new Counters(tx).raise(Counters.RESTORED, idFloor));
                 idFloor = 0;
             }
@@ -246,6 +264,11 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         public byte[] refusalOf(Request request) {
             isEarly = request.isEarly(isFirst, state);
             return request.refusal(isFirst, state, basis.term());
+        }
+
+        @Override
+        public boolean isMessage() {
+            return incoming != null;
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * All that one call has done, as the log carries it. Applying it needs none of the user's code. The manual has the
@@ -79,11 +80,13 @@ public record CallOutcome(
                 .toList();
     }
 
-    /** What the call has answered at this position, and its effects. The result has no changes. */
+    /** What the call has answered at this position, and what it has done. */
     public Execution.Result asResult(long position, State after) {
         byte[] plain = Arrays.copyOf(reply, ReplyOwner.endOfContent(reply) + 1);
         plain[plain.length - 1] = ']';
-        return new Execution.Result(after, Reply.withPosition(position, plain), effects, Map.of(), 0, null, null);
+        Map<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+        changes.forEach(it -> rows.put(it.key(), it.valueOrNull()));
+        return new Execution.Result(after, Reply.withPosition(position, plain), effects, rows, 0, null, null);
     }
 
     /** The same call with another reply, and without its changes and effects. */

@@ -22,13 +22,25 @@ import java.util.function.Consumer;
  * Sends the calls of one view of a client. Thread-safe.
  *
  * @param position the newest that the client has seen
+ * @param target null unless the client routes by key
  */
-public record Caller(Contract contract, StateMachineHandle handle, AtomicLong position, View view) {
+public record Caller(
+        Contract contract, StateMachineHandle handle, AtomicLong position, View view, ShardedCaller.Target target) {
     /** @param key the idempotency key of its commands; null if there is none */
     public record View(long term, boolean readsNearest, String key, Tracing tracing) {}
 
     public static Caller of(Contract contract, StateMachineHandle handle) {
-        return new Caller(contract, handle, new AtomicLong(), new View(Request.ANY_TERM, false, null, Tracing.NONE));
+        return new Caller(
+                contract, handle, new AtomicLong(), new View(Request.ANY_TERM, false, null, Tracing.NONE), null);
+    }
+
+    public Caller with(View other) {
+        return new Caller(contract, handle, position, other, target);
+    }
+
+    /** For the built-in methods of the same group. */
+    public Caller with(Contract builtIn) {
+        return new Caller(builtIn, handle, position, new View(view.term(), false, null, Tracing.NONE), target);
     }
 
     /** Makes a call, and throws its failure with the stack of this thread. */
@@ -52,22 +64,31 @@ public record Caller(Contract contract, StateMachineHandle handle, AtomicLong po
         Map<String, String> headers = new TreeMap<>();
         CallTracer.Span span = view.tracing().begin(CallTracer.Side.CLIENT, method, headers);
         headers.values().removeIf(Objects::isNull);
-        CompletableFuture<Object> outcome = new CompletableFuture<>();
-        CompletableFuture<Reply> _ = sendWith(
-                        call, headers.isEmpty() || !view.tracing().sendsHeaders() ? Map.of() : headers)
-                .whenComplete((reply, failure) -> {
-                    Exception error = failure != null ? translate(method, failure) : errorIn(method, reply);
-                    if (reply != null) {
-                        position.accumulateAndGet(reply.position(), Math::max);
-                    }
-                    span.end(error);
-                    if (error == null) {
-                        outcome.complete(reply.result());
-                    } else {
-                        outcome.completeExceptionally(error);
-                    }
-                });
+        if (target != null
+                && (method.kind() != ServiceMethod.Kind.QUERY || target.client().routesQuery())) {
+            headers.putAll(target.route().headers());
+        }
+        CompletableFuture<Reply> sent =
+                sendWith(call, headers.isEmpty() || !headerSupport().allowsNext() ? Map.of() : headers);
+        // Of the handle's class, because that of a simulation waits in simulated time.
+        CompletableFuture<Object> outcome = sent.newIncompleteFuture();
+        CompletableFuture<Reply> _ = sent.whenComplete((reply, failure) -> {
+            Exception error = failure != null ? translate(method, failure) : errorIn(method, reply);
+            if (reply != null) {
+                position.accumulateAndGet(reply.position(), Math::max);
+            }
+            span.end(error);
+            if (error == null) {
+                outcome.complete(reply.result());
+            } else {
+                outcome.completeExceptionally(error);
+            }
+        });
         return outcome;
+    }
+
+    private HeaderSupport headerSupport() {
+        return target == null ? view.tracing().headers : target.client().headers;
     }
 
     /** Null if the call has succeeded. */
@@ -97,12 +118,23 @@ public record Caller(Contract contract, StateMachineHandle handle, AtomicLong po
         return headers.isEmpty()
                 ? answer
                 : answer.thenCompose(reply -> {
-                    if (!Request.isRefusalOfForm(reply.failure())) {
+                    if (reply.status().equals(Reply.UNASSIGNED)) {
+                        return sendAfterConfirmation(asSent(method, request));
+                    } else if (!Request.isRefusalOfForm(reply.failure())) {
                         return CompletableFuture.completedFuture(reply);
                     }
-                    view.tracing().onHeadersRefused();
+                    headerSupport().onRefused();
                     return sendWith(asSent(method, request).invocation(), Map.of());
                 });
+    }
+
+    private CompletableFuture<Reply> sendAfterConfirmation(Request refused) {
+        boolean isQuery = refused.invocation().method().kind() == ServiceMethod.Kind.QUERY;
+        return (isQuery ? target.client().check() : target.client().confirm()).thenCompose(isConfirmed -> {
+            Map<String, String> headers = new TreeMap<>(Route.without(refused.headers()));
+            headers.putAll(isConfirmed ? target.route().headers() : Map.of());
+            return sendWith(refused.invocation(), headers);
+        });
     }
 
     /** The caller may have changed its arguments meanwhile. */

@@ -26,6 +26,7 @@ final class ContainedCall {
     private Principal sender;
     private boolean hasReadCaller;
     private boolean isRepetition;
+    private Route route;
 
     /** The method that the request names; empty if there is no such one. */
     final String method;
@@ -47,6 +48,11 @@ final class ContainedCall {
         /** Returns the reply if the rules must not run; otherwise null. */
         default byte[] refusalOf(Request request) {
             return null;
+        }
+
+        /** Whether the call comes from the outbox of a group. */
+        default boolean isMessage() {
+            return false;
         }
 
         /** Returns the reason if this result cannot be stored now; otherwise null. */
@@ -105,6 +111,7 @@ final class ContainedCall {
         Request decoded;
         try {
             decoded = Request.decode(definition.contractOf(method), kind, request, definition.contract.version());
+            route = Route.in(decoded.headers(), admission.isMessage());
         } catch (InvalidValueException | LimitExceededException e) {
             if (timerId != null) {
                 throw e;
@@ -125,6 +132,10 @@ final class ContainedCall {
             sender = new Principal(client.name(), client.isRestricted() || sender.isRestricted());
         }
         byte[] refusal = admission.refusalOf(decoded);
+        if (refusal == null && timerId == null) {
+            refusal = route.refusalIn(
+                    new OpenTransaction(definition, state, seed, control), decoded.invocation(), state.position());
+        }
         if (refusal != null) {
             return Execution.Result.without(state, refusal, null);
         }
@@ -172,8 +183,9 @@ final class ContainedCall {
             return result;
         }
         OpenTransaction after = new OpenTransaction(definition, result.state(), seed, control);
-        new IdempotencyKeys(definition.options.keyRetention(), after)
-                .store(decoded.key(), hasReadCaller ? digestWithCaller : digest, result.reply());
+        IdempotencyKeys stored = new IdempotencyKeys(definition.options.keyRetention(), after);
+        stored.store(decoded.key(), hasReadCaller ? digestWithCaller : digest, result.reply());
+        stored.route(decoded.key(), route.shard() == null ? null : KeyGuard.keyOf(decoded.invocation(), route));
         after.changes.putAll(result.changes());
         return new Execution.Result(
                 result.state().with(after.rows()),
@@ -186,7 +198,7 @@ final class ContainedCall {
     }
 
     private Execution.Result execute(State state, StateDigest seed, Request decoded) {
-        Origin origin = new Origin(this::readCaller, sender.isRestricted(), recentCalls, indexes);
+        Origin origin = new Origin(this::readCaller, sender.isRestricted(), recentCalls, indexes, route);
         execution = new Execution(definition, state, seed, decoded.invocation(), origin, false);
         Execution.Result result = execution.runTraced(decoded.headers(), control);
         Exception thrown = result.thrown();

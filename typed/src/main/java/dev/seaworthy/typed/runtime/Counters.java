@@ -18,8 +18,11 @@ record Counters(OpenTransaction tx) {
         long floor = lastOf(RESTORED);
         long last = lastOf(sequence);
         // The floor says nothing about the lost ids of such a sequence, but adding it leaves them behind.
-        boolean jumps = floor > 0 && last - floor > AHEAD_MIN && raise(RESTORED + " " + sequence, floor);
-        return add(TableFormat.SEQUENCES, sequence, (jumps ? floor : Math.max(0, floor - last)) + 1);
+        // One that skips the ids of many other groups can outrun the clock, too.
+        boolean mayBeAhead = last - floor > AHEAD_MIN || tx.keys.shard() != null;
+        boolean jumps = floor > 0 && mayBeAhead && raise(RESTORED + " " + sequence, floor) && last > floor;
+        long id = tx.keys.ownedId(last + (jumps ? floor : Math.max(0, floor - last)) + 1);
+        return add(TableFormat.SEQUENCES, sequence, id - last);
     }
 
     /** Never lowers a sequence, because an id must not come again. Returns whether it was lower. */

@@ -10,9 +10,11 @@ import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.Decoder;
 import dev.seaworthy.typed.codec.Schema;
+import dev.seaworthy.typed.schema.SchemaKey;
 import dev.seaworthy.typed.store.Rows;
 import dev.seaworthy.typed.store.State;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -36,6 +38,7 @@ public final class Definition {
             Contract.of(BackgroundTimers.class),
             Contract.of(IndexAdministration.class),
             Contract.of(ServiceAdministration.class),
+            Contract.of(ShardAdministration.class),
             Contract.of(OutboxAdministration.class));
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
 
@@ -164,6 +167,7 @@ public final class Definition {
         if (declaration instanceof Table<?, ?> table) {
             tables.put(table, new TableFormat<>(table));
             tables.get(table).describe(schema);
+            tables.get(table).schemaKey = SchemaKey.of(schema, "table " + name);
         } else if (declaration instanceof Topic<?> topic) {
             topics.put(topic, ValueFormat.of(topic));
             topics.get(topic).codec().describe(schema.root("topic " + name, topic.since()));
@@ -219,6 +223,7 @@ public final class Definition {
             throw new IllegalArgumentException("the index " + format.name + " is older than its table: correct since");
         }
         format.describe(schema);
+        format.keys.schemaKey = SchemaKey.of(schema, "index " + format.name);
         format.table.indexes.add(format);
         indexes.put(index, format);
     }
@@ -236,6 +241,15 @@ public final class Definition {
     @SuppressWarnings("unchecked") // as above
     <E> ValueFormat<E> formatOf(Topic<E> topic) {
         return (ValueFormat<E>) requireDeclared(topics.get(topic), topic);
+    }
+
+    Collection<TableFormat<?, ?>> tables() {
+        return tables.values();
+    }
+
+    /** Whether groups can call each other, or could before an outbox was retired. */
+    boolean hasGroupOutbox() {
+        return outboxes.values().stream().anyMatch(it -> it.declaration instanceof GroupOutbox);
     }
 
     Optional<TableFormat<?, ?>> formatNamed(String name) {
@@ -281,6 +295,8 @@ public final class Definition {
             return new ParkedTimers(tx);
         } else if (owner == ServiceAdministration.class) {
             return new Administrator(this, state, tx);
+        } else if (owner == ShardAdministration.class) {
+            return new ShardAssignment(this, tx);
         } else if (owner == OutboxAdministration.class) {
             return new Outboxes(this, tx);
         } else if (owner == IndexAdministration.class) {

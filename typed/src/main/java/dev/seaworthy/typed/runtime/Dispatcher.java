@@ -264,7 +264,7 @@ final class Dispatcher {
         boolean isRestricted = !trustsSenders
                 || authenticated.sender().isRestricted()
                 || request.onBehalfOf() != null && request.onBehalfOf().isRestricted();
-        Origin origin = new Origin(() -> caller, isRestricted, recentCalls, IndexVerifier.Check.NONE);
+        Origin origin = new Origin(() -> caller, isRestricted, recentCalls, IndexVerifier.Check.NONE, Route.NONE);
         return run(new Execution(definition, committed, null, request.invocation(), origin, true))
                 .reply();
     }

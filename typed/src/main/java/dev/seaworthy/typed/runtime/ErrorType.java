@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param field null if it has none
  */
-record ErrorType(Class<?> type, Constructor<?> constructor, Field field, Codec codec) {
+public record ErrorType(Class<?> type, Constructor<?> constructor, Field field, Codec codec) {
     /** These lose their messages in compiled code, and replicas must give equal replies. */
     private static final Set<Class<?>> OF_THE_JVM = Set.of(
             NullPointerException.class,

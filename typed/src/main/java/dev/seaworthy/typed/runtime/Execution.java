@@ -56,6 +56,14 @@ public record Execution(
             return postponement != null;
         }
 
+        /** What it has sent to outboxes, in order, each with its outbox and its group. */
+        public List<String> messages() {
+            return changes.entrySet().stream()
+                    .filter(it -> it.getValue() != null && OutboxFormat.isRowOfAny(it.getKey()))
+                    .flatMap(it -> OutboxFormat.describeMessage(it.getKey(), it.getValue()).stream())
+                    .toList();
+        }
+
         /** When a timer is due after this call, and what it calls; empty if it is not scheduled. */
         public Optional<String> timer(String timerId) {
             return Optional.ofNullable(state.rows().get(TableFormat.TIMERS.encodeKey(timerId)))
@@ -71,7 +79,7 @@ public record Execution(
     /** Runs the service's own rules, within a span of its tracer. */
     Result runTraced(Map<String, String> headers, CallControl control) {
         Tracing tracing = definition.declares(invocation.method()) ? definition.options.tracing() : Tracing.NONE;
-        CallTracer.Span span = tracing.begin(CallTracer.Side.SERVER, invocation.method(), headers);
+        CallTracer.Span span = tracing.begin(CallTracer.Side.SERVER, invocation.method(), Route.without(headers));
         Throwable failure = null;
         try {
             Result result = run(definition.rules, control);
@@ -110,6 +118,9 @@ public record Execution(
         Encoder encoder = new Encoder(seed == null ? definition.contract.version() : transaction.encodingVersion());
         Object result;
         try {
+            if (definition.declares(method)) {
+                transaction.keys.begin(invocation, origin.route(), seed != null);
+            }
             result = invocation.on(definition.targetOf(method, state, transaction, rules));
         } catch (Exception thrown) {
             transaction.guard.close();
@@ -119,6 +130,7 @@ public record Execution(
             return Result.without(state, reply, thrown);
         }
         transaction.guard.close();
+        transaction.keys.record();
         byte[] reply = Reply.ofResult(state.position(), encoder, method, result);
         requireVersionOfReply(encoder, transaction);
         return new Result(

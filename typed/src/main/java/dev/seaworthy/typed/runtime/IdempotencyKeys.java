@@ -26,16 +26,19 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
     static final TableFormat<String, String> REPLIES = TableFormat.own("#keys", String.class);
 
     /** The same keys, after the time at which they expire. Each value is the size of both rows. */
-    private static final TableFormat<Expiry, Long> EXPIRIES =
+    static final TableFormat<Expiry, Long> EXPIRIES =
             new TableFormat<>(Table.of("#expiries", Expiry.class, Long.class));
 
     /** Its only row is the sum of those sizes. */
-    private static final TableFormat<String, Long> TOTAL = TableFormat.own("#keyBytes", Long.class);
+    static final TableFormat<String, Long> TOTAL = TableFormat.own("#keyBytes", Long.class);
+
+    /** By key, the key by which its call was routed, if it was. */
+    static final TableFormat<String, String> ROUTES = TableFormat.own("#keyRoutes", String.class);
 
     private static final int HEADER_BYTES = 3 * Long.BYTES;
     private static final int DELETED_PER_KEY_MAX = 16;
 
-    private record Expiry(long epochMillis, String key) {}
+    record Expiry(long epochMillis, String key) {}
 
     /**
      * The reply that makes running the rules unnecessary; null if the key is new. A call with neither digest is
@@ -144,6 +147,13 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
         store(new Expiry(now() + retention.millis(), key), digest, reply);
     }
 
+    /** @param routingKey that of the call which has just been stored; null if it has none */
+    void route(String key, String routingKey) {
+        if (routingKey != null) {
+            tx.write(ROUTES.encodeKey(key), ROUTES.values.encode(routingKey, 1));
+        }
+    }
+
     private void store(Expiry expiry, byte[] digest, byte[] reply) {
         String key = expiry.key();
         byte[] earlier = tx.read(REPLIES.encodeKey(key));
@@ -158,16 +168,22 @@ record IdempotencyKeys(RuntimeOptions.KeyRetention retention, OpenTransaction tx
                 .put(rest)
                 .array();
         byte[] expiryKey = EXPIRIES.encodeKey(expiry);
-        long bytes = row.length + 2L * (expiryKey.length + Rows.OVERHEAD_BYTES);
+        long bytes = bytesOf(row, expiryKey);
         tx.write(REPLIES.encodeKey(key), row);
         tx.write(expiryKey, EXPIRIES.values.encode(bytes, 1));
         head().onAdded(expiryKey);
         new Counters(tx).add(TOTAL, "", bytes);
     }
 
+    /** What a key counts as. */
+    static long bytesOf(byte[] reply, byte[] expiryKey) {
+        return reply.length + 2L * (expiryKey.length + Rows.OVERHEAD_BYTES);
+    }
+
     private void delete(Expiry expiry) {
         new Counters(tx).add(TOTAL, "", -tx.get(EXPIRIES, expiry).orElse(0L));
         tx.write(EXPIRIES.encodeKey(expiry), null);
         tx.write(REPLIES.encodeKey(expiry.key()), null);
+        tx.write(ROUTES.encodeKey(expiry.key()), null);
     }
 }

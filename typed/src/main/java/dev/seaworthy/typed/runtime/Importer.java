@@ -30,6 +30,9 @@ record Importer(Definition definition, OpenTransaction tx) {
     private static final byte[] BY_IMPORT = {'2'};
 
     boolean suspend(boolean isSuspended) {
+        if (!isSuspended) {
+            new DeliveryHold(tx).set(0);
+        }
         return tx.write(State.SUSPENDED_KEY, isSuspended ? BY_OPERATOR : null);
     }
 

@@ -148,7 +148,7 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
     }
 
     private List<byte[]> writeTimer(Fields item) {
-        item.allowOnly("timer", "method", "arguments", "due", "wallClock", "failedAt", "failure");
+        item.allowOnly("timer", "method", "arguments", "routedBy", "due", "wallClock", "failedAt", "failure");
         String id = item.get("timer", String.class);
         String method = item.get("method", String.class);
         if (method.isEmpty() || method.startsWith("$")) {
@@ -158,6 +158,9 @@ record ItemWriter(Definition definition, OpenTransaction tx) {
         byte[] key = TableFormat.TIMERS.encodeKey(id);
         byte[] request =
                 requestOfTimer(Json.of(List.of(method, item.get("arguments"))).bytes());
+        if (item.has("routedBy")) {
+            request = Route.ofKey(item.get("routedBy", String.class)).applyTo(request);
+        }
         if (item.has("failure")) {
             tx.cancel(id);
             new ParkedTimers(tx)

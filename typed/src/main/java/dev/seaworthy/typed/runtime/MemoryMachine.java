@@ -9,6 +9,9 @@ import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.typed.codec.Decoder;
+import dev.seaworthy.typed.codec.InvalidValueException;
+import dev.seaworthy.typed.codec.LimitExceededException;
 import dev.seaworthy.typed.store.State;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,5 +141,21 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
     /** All rows, for people. */
     public String dump() {
         return definition().dump(dispatcher.state().rows());
+    }
+
+    /** What the evaluator would answer instead of running a query, because of its route; null if it would run it. */
+    public byte[] refusalOfRoute(byte[] query) {
+        Definition definition = definition();
+        try {
+            Request request = Request.decode(
+                    definition.contractOf(Decoder.firstStringOf(query)),
+                    ServiceMethod.Kind.QUERY,
+                    query,
+                    definition.contract.version());
+            OpenTransaction tx = new OpenTransaction(definition, state(), null, CallControl.NONE);
+            return Route.in(request.headers(), false).refusalIn(tx, request.invocation(), state().position());
+        } catch (InvalidValueException | LimitExceededException malformed) {
+            return null;
+        }
     }
 }

@@ -47,6 +47,9 @@ record OpenIndex<I, K, V>(IndexFormat<I, K, V> format, OpenTransaction tx) {
     }
 
     private RejectedException conflict(byte[] prefix, byte[] rowKey) {
+        if (format.index.isUnique()) {
+            tx.keys.onUniqueKey(format, prefix);
+        }
         // The row's own entry is not looked at, because its stored value may be invalid.
         return !format.index.isUnique()
                         || Arrays.equals(tx.read(prefix), format.entryValue(rowKey))

@@ -1,7 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.typed.Declaration;
 import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.Index;
 import dev.seaworthy.typed.Outbox;
@@ -26,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -36,6 +36,7 @@ final class OpenTransaction implements Transaction {
     private static final long BYTES_MAX = 64 << 20;
 
     final CallGuard guard;
+    final KeyGuard keys = new KeyGuard(this);
     final List<Effect> effects = new ArrayList<>();
 
     /** The rows that it has written, by key; null for one that it has removed. */
@@ -89,7 +90,7 @@ final class OpenTransaction implements Transaction {
     }
 
     /** The same for a part that the cluster's version lacks. */
-    private RuntimeException untilUpgrade(String reason) {
+    RuntimeException untilUpgrade(String reason) {
         guard.control.awaitsVersion = true;
         return temporary(new RejectedException(reason));
     }
@@ -116,15 +117,16 @@ final class OpenTransaction implements Transaction {
         return isReplicated ? version : Math.max(version, definition.contract.version());
     }
 
-    private <V> byte[] encode(ValueFormat<V> format, V value) {
+    <V> byte[] encode(ValueFormat<V> format, V value) {
         Encoder encoder = new Encoder(encodingVersion());
         byte[] json = format.encode(value, encoder);
         var _ = requireVersion(encoder.versionUsed(), "a part of the ", format.name());
         return json;
     }
 
-    private Request.Encoded encode(Invocation call) {
-        Request.Encoded request = new Request(call).encode(encodingVersion());
+    Request.Encoded encode(Invocation call, Route route) {
+        Request.Encoded request =
+                new Request(call, Request.ANY_TERM, 0, null, route.headers()).encode(encodingVersion());
         var _ = requireVersion(request.version(), "its call of ", call.method().name());
         return request;
     }
@@ -223,6 +225,7 @@ final class OpenTransaction implements Transaction {
         }
         byte[] rowKey = format.encodeKey(key);
         byte[] row = encode(format.values, value);
+        keys.onRow(format, rowKey, /* isAdded= */ true);
         boolean isCurrent = version >= definition.contract.version();
         // An earlier version does not store the newer components.
         List<OpenIndex.Change> ofIndexes =
@@ -287,7 +290,9 @@ final class OpenTransaction implements Transaction {
     public <K> boolean remove(Table<K, ?> table, K key) {
         return inCommand("remove", () -> {
             TableFormat<K, ?> format = definition.formatOf(table);
-            List<OpenIndex.Change> ofIndexes = indexChanges(format, format.encodeKey(key), () -> null);
+            byte[] rowKey = format.encodeKey(key);
+            keys.onRow(format, rowKey, /* isAdded= */ false);
+            List<OpenIndex.Change> ofIndexes = indexChanges(format, rowKey, () -> null);
             boolean existed = replace(format, key, null);
             ofIndexes.forEach(OpenIndex.Change::apply);
             return existed;
@@ -352,7 +357,7 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public UUID randomUuid() {
-        return uuidOf(draw());
+        return inCommand("random numbers", () -> keys.ownedUuid(uuidOf(randomBits(++draws))));
     }
 
     private static UUID uuidOf(StateDigest bits) {
@@ -385,12 +390,12 @@ final class OpenTransaction implements Transaction {
         guard.run(() -> new WallClockTimers(this).add(timerId));
     }
 
-    private byte[] requestOfTimer(Class<?> service, Invocation invocation) {
+    byte[] requestOfTimer(Class<?> service, Invocation invocation) {
         if (!service.isAssignableFrom(definition.contract.type())
                 || invocation.method().kind() == ServiceMethod.Kind.QUERY) {
             throw new IllegalArgumentException(invocation.method().name() + " is no command or timer of this service");
         }
-        return encode(invocation).bytes();
+        return encode(invocation, keys.routeOfTimer(invocation)).bytes();
     }
 
     boolean schedule(String timerId, Duration delay, byte[] request) {
@@ -431,49 +436,22 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public <M> void send(Outbox<M> outbox, M message) {
-        OutboxFormat format = requireAdded(outbox);
-        guard.run(() -> {
-            @SuppressWarnings("unchecked") // the format was made for this outbox
-            byte[] json = encode((ValueFormat<M>) format.payloads, message);
-            return send(format, 0, new Request.Encoded(json, version), new byte[0]);
-        });
+        new MessageWriter(definition, this).send(outbox, message);
     }
 
     @Override
     public <S> void send(GroupOutbox<S> outbox, long groupId, ServiceAction<S> call, ServiceAction<S> ifRejected) {
-        OutboxFormat format = requireAdded(outbox);
-        Invocation command = InvocationRecorder.recordAction(outbox.service(), call);
-        Invocation callback = InvocationRecorder.recordAction(outbox.service(), ifRejected);
-        guard.run(() -> {
-            if (groupId < 1) {
-                throw new IllegalArgumentException("the ids of groups begin at 1, not at " + groupId);
-            } else if (command.method().kind() != ServiceMethod.Kind.COMMAND) {
-                throw new IllegalArgumentException(command.method().name() + " is no command of this service");
-            }
-            Request.Encoded request = encode(command);
-            int needed = Math.max(request.version(), Math.max(outbox.since(), definition.contract.minimumVersion()));
-            return send(
-                    format,
-                    groupId,
-                    new Request.Encoded(request.bytes(), needed),
-                    requestOfTimer(outbox.service(), callback));
-        });
+        new MessageWriter(definition, this).send(outbox, OptionalLong.of(groupId), call, ifRejected);
     }
 
-    private OutboxFormat requireAdded(Declaration outbox) {
-        OutboxFormat format = inCommand("send", () -> definition.formatOfOutbox(outbox));
-        if (outbox.since() > version) {
-            throw untilUpgrade("the outbox " + outbox.name() + " needs version " + outbox.since()
-                    + ": try again when all members are upgraded");
-        }
-        return format;
+    @Override
+    public <S> void send(GroupOutbox<S> outbox, ServiceAction<S> call, ServiceAction<S> ifRejected) {
+        new MessageWriter(definition, this).send(outbox, OptionalLong.empty(), call, ifRejected);
     }
 
-    private Void send(OutboxFormat outbox, long groupId, Request.Encoded payload, byte[] ifRejected) {
-        // Independent of the rules' own random values, which count upwards.
-        UUID uuid = uuidOf(randomBits(--messages));
-        new Outboxes(definition, this).add(outbox, groupId, uuid, payload, ifRejected);
-        return null;
+    /** The id of its next message. It is independent of the rules' own random values, which count upwards. */
+    UUID nextMessageId() {
+        return uuidOf(randomBits(--messages));
     }
 
     @Override
@@ -486,7 +464,7 @@ final class OpenTransaction implements Transaction {
         return version;
     }
 
-    private <T> T inCommand(String name, Supplier<T> operation) {
+    <T> T inCommand(String name, Supplier<T> operation) {
         return guard.run(
                 seed != null
                         ? operation

@@ -9,7 +9,12 @@ import java.util.function.Supplier;
  * @param isRestricted whether the methods of operators must refuse it
  * @param indexes checks the indexes that it uses
  */
-record Origin(Supplier<String> caller, boolean isRestricted, RecentCalls recentCalls, IndexVerifier.Check indexes) {
+record Origin(
+        Supplier<String> caller,
+        boolean isRestricted,
+        RecentCalls recentCalls,
+        IndexVerifier.Check indexes,
+        Route route) {
     static final String NO_ADMINISTRATOR = "only a user with the role root, or on hosts an administrator, may do this."
             + " The server must also get the service without a wrapper";
 
@@ -17,6 +22,6 @@ record Origin(Supplier<String> caller, boolean isRestricted, RecentCalls recentC
 
     /** For a call that no server has authenticated. */
     static Origin unverified(String caller) {
-        return new Origin(() -> caller, true, null, IndexVerifier.Check.NONE);
+        return new Origin(() -> caller, true, null, IndexVerifier.Check.NONE, Route.NONE);
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Query;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The methods through which a relay empties the outboxes. */
@@ -39,6 +40,14 @@ public interface OutboxAdministration {
      * @param isRejected whether that last one has had no effect, so that its callback is due
      */
     void $acknowledge(Channel channel, long id, boolean isRejected);
+
+    /**
+     * Lets the messages from and to other groups wait for so long from now; 0 ends that. For administrators.
+     *
+     * @param isOfRestore whether it may change a hold without an end, which is otherwise rejected
+     * @return a digest of what this group has received; empty if the service has no outbox for groups
+     */
+    Optional<Long> $hold(long millis, boolean isOfRestore);
 
     /**
      * Executes the message of another group, unless that was done before. Returns false if it has had no effect. That

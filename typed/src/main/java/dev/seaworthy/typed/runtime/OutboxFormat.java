@@ -6,6 +6,7 @@ import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.codec.Schema;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** The rows of one outbox. They form one table, so that they can be retired together. Immutable. */
 final class OutboxFormat {
@@ -31,7 +32,7 @@ final class OutboxFormat {
     /** The id of the last message that a group has received from another, and how many it has rejected. */
     record Sender(long id, long rejections) {}
 
-    /** @param ifRejected the request of the callback; empty for a system outside */
+    /** @param ifRejected the request of the callback. For a system outside, the JSON of the call's key, or empty */
     record Stored(OutboxAdministration.Message message, String ifRejected) {}
 
     static final RowKey SIZE = new RowKey(Part.BYTES, 0, 0);
@@ -75,6 +76,20 @@ final class OutboxFormat {
     /** The key of the row with the size of an outbox's messages. */
     static byte[] sizeKeyOf(String outbox) {
         return partOf(outbox, Long.class).encodeKey(SIZE);
+    }
+
+    /** The name of the outbox that has a row. */
+    static String nameOf(byte[] key) {
+        return new String(key, StandardCharsets.ISO_8859_1).split("\0", 2)[0].substring(TABLE_PREFIX.length());
+    }
+
+    /** Empty unless the row is a message. */
+    static Optional<String> describeMessage(byte[] key, byte[] value) {
+        TableFormat<RowKey, Stored> messages = partOf(nameOf(key), Stored.class);
+        return Optional.of(messages.decodeKey(key))
+                .filter(it -> it.part() == Part.MESSAGES)
+                .map(it -> messages.values.decode(value, 1).message().json() + " in the outbox " + nameOf(key)
+                        + (it.group() == 0 ? "" : " for group " + it.group()));
     }
 
     static boolean isRowOfAny(byte[] key) {

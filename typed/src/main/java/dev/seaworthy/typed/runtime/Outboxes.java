@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.InvalidValueException;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 
 /** The outboxes of a service, and the last messages from other groups, as one transaction sees them. */
 record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdministration {
+    /** Begins the id of a callback's timer. */
+    static final String REJECTED = "$rejected ";
+
     /** A request has it as a string, which can double its size. */
     private static final int MESSAGE_BYTES_MAX = 512 << 10;
 
@@ -35,13 +39,14 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     private static final int OVERHEAD_BYTES = 200;
     private static final RowKey BYTES = OutboxFormat.SIZE;
 
-    /** @param ifRejected empty for a system outside */
+    /** @param ifRejected see {@link Stored} */
     void add(OutboxFormat outbox, long group, UUID uuid, Request.Encoded payload, byte[] ifRejected) {
         long bytesMax = RuntimeOptions.bytesMax(definition.options.outboxBytesMax(), tx.rows());
         String name = outbox.declaration.name();
         if (payload.bytes().length > MESSAGE_BYTES_MAX) {
             throw new LimitExceededException("a message for the outbox " + name, MESSAGE_BYTES_MAX, "bytes");
-        } else if (tx.get(outbox.bytes, BYTES).orElse(0L) >= bytesMax) {
+        } else if (tx.get(outbox.bytes, BYTES).orElse(0L) >= bytesMax && (group == 0 || !tx.keys.isMessage())) {
+            // A message may always send another, or two full outboxes would wait for each other.
             throw tx.temporary(new LimitExceededException(
                     "the outbox " + name + ", whose Relay is missing or cannot deliver,", bytesMax, "bytes"));
         }
@@ -58,7 +63,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         return new String(json, StandardCharsets.UTF_8);
     }
 
-    private static long sizeOf(Stored stored) {
+    static long sizeOf(Stored stored) {
         return (long) OVERHEAD_BYTES
                 + stored.message().json().length()
                 + stored.ifRejected().length();
@@ -168,6 +173,7 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
         requireRelay();
         OutboxFormat outbox = formatOf(channel);
         long group = channel.group();
+        new DeliveryHold(tx).endIfExpired();
         if (tx.rows().base() != null
                 && !tx.isReplicated
                 && tx.get(outbox.senders, OutboxFormat.AFTER_HEADS).isEmpty()) {
@@ -183,11 +189,38 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
             count(outbox, -sizeOf(stored));
             if (isRejected && removed == id && !stored.ifRejected().isEmpty()) {
                 tx.schedule(
-                        "$rejected " + stored.message().uuid(),
+                        timerOfRejected(stored.message()),
                         Duration.ZERO,
                         stored.ifRejected().getBytes(StandardCharsets.UTF_8));
             }
         });
+    }
+
+    /** The id of the timer that calls back. */
+    static String timerOfRejected(Message message) {
+        return REJECTED + message.uuid();
+    }
+
+    @Override
+    public Optional<Long> $hold(long millis, boolean isOfRestore) {
+        if (tx.origin.isRestricted()) {
+            throw new RejectedException(Origin.NO_ADMINISTRATOR);
+        } else if (!definition.hasGroupOutbox()) {
+            return Optional.empty();
+        } else if (!isOfRestore && new DeliveryHold(tx).isLasting()) {
+            throw new RejectedException("a restore of all groups has not ended");
+        }
+        new DeliveryHold(tx).set(millis);
+        Digest received = new Digest();
+        definition
+                .outboxes
+                .values()
+                .forEach(outbox -> new TableScan<>(tx.sourceOf(outbox.senders))
+                        .prefix(Part.SENDERS)
+                        .entries()
+                        .filter(it -> it.getKey().group() > 0)
+                        .forEach(it -> received.add(it.getValue().id())));
+        return Optional.of(received.low());
     }
 
     /** A {@link CallBatch} executes the message in place of this method, unless it must be refused. */
@@ -275,7 +308,8 @@ record Outboxes(Definition definition, OpenTransaction tx) implements OutboxAdmi
     }
 
     private void requireRelay() {
-        if (!tx.caller().equals(Optional.of(RELAY))) {
+        // Without TLS, the other hosts are anonymous, and a relay's query can reach one of them.
+        if (!tx.caller().map(RELAY::equals).orElse(!tx.origin.isRestricted())) {
             throw new RejectedException("only root may use the outboxes: give the Relay its server's own handle, the"
                     + " server the service without a wrapper, and hosts certificates that name them");
         }

@@ -50,15 +50,26 @@ record ParkedTimers(OpenTransaction tx) implements TimerAdministration {
         }));
     }
 
+    static byte[] requestOf(byte[] stored) {
+        return Row.decode("", stored).request();
+    }
+
     static Json itemOf(String id, byte[] stored, boolean showsArguments) {
         Row row = Row.decode(id, stored);
         List<Json> call = Json.ofEncoded(row.request()).elements("a timer");
         return Json.object(
-                "timer", id,
-                "failedAt", row.timer().failedAt(),
-                "method", row.timer().method(),
-                "arguments", showsArguments && call.size() > 1 ? call.get(1) : null,
-                "failure", row.timer().failure());
+                "timer",
+                id,
+                "failedAt",
+                row.timer().failedAt(),
+                "method",
+                row.timer().method(),
+                "arguments",
+                showsArguments && call.size() > 1 ? call.get(1) : null,
+                "routedBy",
+                showsArguments ? Route.headerKeyOf(call) : null,
+                "failure",
+                row.timer().failure());
     }
 
     private void requireAdministrator() {

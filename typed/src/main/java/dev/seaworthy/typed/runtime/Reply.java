@@ -36,7 +36,17 @@ public record Reply(long position, String status, Object result, Exception failu
     /** Refused because its idempotency key belongs to another call. */
     static final String KEY_IN_USE = "-key";
 
+    /** Refused because the group has no {@link Shard}, and group 1 has not confirmed that of the sender. */
+    static final String UNASSIGNED = "-unassigned";
+
+    /** A message that has to wait for the end of a {@link DeliveryHold}. */
+    static final String HELD = "-held";
+
     private static final Codec TEXT = Codecs.of(String.class, "a message");
+
+    public boolean isHeld() {
+        return status.equals(HELD);
+    }
 
     static byte[] ofResult(long position, Encoder encoder, ServiceMethod method, Object result) {
         try {

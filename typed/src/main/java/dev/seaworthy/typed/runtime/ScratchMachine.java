@@ -18,7 +18,7 @@ import java.nio.file.Path;
  * Any service without its rules, with its tables in a scratch database. That is never resumed after a failure, so
  * changes are written whenever they take much memory. Not thread safe.
  */
-public final class ScratchMachine extends MachineWithoutRules implements Convertible.Machine {
+public final class ScratchMachine extends MachineWithoutRules implements Convertible.Machine, SortedPairs {
     private static final long CHANGED_BYTES_MAX = 4 << 20;
     private static final long WRITE_BUFFER_BYTES = 48 << 20;
 
@@ -77,11 +77,27 @@ public final class ScratchMachine extends MachineWithoutRules implements Convert
         for (CallOutcome.Change change : outcome.changes()) {
             changedBytes += (long) change.key().length + change.value().length + Rows.OVERHEAD_BYTES;
         }
+        storeIfLarge();
+        return Reply.withPosition(next.position(), outcome.reply());
+    }
+
+    private void storeIfLarge() {
         if (changedBytes >= CHANGED_BYTES_MAX) {
             database.store(state);
             reload();
         }
-        return Reply.withPosition(next.position(), outcome.reply());
+    }
+
+    @Override
+    public Rows rows() {
+        return state.rows();
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) {
+        state = state.with(state.rows().with(key, value, 0));
+        changedBytes += (long) key.length + value.length + Rows.OVERHEAD_BYTES;
+        storeIfLarge();
     }
 
     @Override

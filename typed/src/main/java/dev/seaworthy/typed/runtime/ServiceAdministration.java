@@ -59,7 +59,10 @@ public interface ServiceAdministration {
     @Query
     Json $caller();
 
-    /** Checks a call. Returns whether it is a {@code query}, and the {@code version} that a command should wait for. */
+    /**
+     * Checks a call. Returns whether it is a {@code query}, the {@code version} that a command should wait for, and its
+     * {@code key} if it has one.
+     */
     @Query
     Json $resolve(String method, Json arguments) throws Refusal;
 

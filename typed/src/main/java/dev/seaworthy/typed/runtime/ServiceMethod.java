@@ -1,5 +1,6 @@
 package dev.seaworthy.typed.runtime;
 
+import dev.seaworthy.typed.Key;
 import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.RejectedException;
@@ -17,7 +18,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,9 +29,19 @@ import java.util.stream.Stream;
  *
  * @param result null if it has none
  * @param errors by their names
+ * @param markedKey the position of the parameter with {@link Key}; -1 if there is none
  */
 public record ServiceMethod(
-        Method method, Kind kind, int since, List<Argument> arguments, Codec result, Map<String, ErrorType> errors) {
+        Method method,
+        Kind kind,
+        int since,
+        List<Argument> arguments,
+        Codec result,
+        Map<String, ErrorType> errors,
+        int markedKey) {
+    private static final Set<Class<?>> KEY_TYPES =
+            Set.of(String.class, long.class, Long.class, int.class, Integer.class, UUID.class);
+
     public enum Kind {
         COMMAND,
         QUERY,
@@ -84,7 +97,23 @@ public record ServiceMethod(
                 method.getReturnType() == void.class
                         ? null
                         : Codecs.of(method.getGenericReturnType(), method, "the result of " + where),
-                errors);
+                errors,
+                markedKeyOf(method, where));
+    }
+
+    private static int markedKeyOf(Method method, String where) {
+        List<Parameter> all = List.of(method.getParameters());
+        List<Parameter> marked =
+                all.stream().filter(it -> it.isAnnotationPresent(Key.class)).toList();
+        if (marked.size() > 1 || !marked.stream().allMatch(it -> KEY_TYPES.contains(it.getType()))) {
+            throw new IllegalArgumentException(
+                    where + " can have @Key on only one parameter, which must be a String, long, int or UUID");
+        }
+        return marked.isEmpty() ? -1 : all.indexOf(marked.getFirst());
+    }
+
+    boolean hasMarkedKey() {
+        return markedKey >= 0;
     }
 
     public String name() {

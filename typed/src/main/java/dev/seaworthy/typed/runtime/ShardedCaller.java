@@ -1,40 +1,158 @@
 package dev.seaworthy.typed.runtime;
 
-import dev.seaworthy.client.Shards;
+import dev.seaworthy.client.KeyRouter;
+import dev.seaworthy.client.StateMachineException.Kind;
+import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.RejectedException;
+import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /** Chooses the group for each call of a client and its views, and keeps their position in each group. Thread-safe. */
 public final class ShardedCaller {
-    private final Shards shards;
-    private final Map<Long, AtomicLong> positions = new ConcurrentHashMap<>();
+    private static final Contract ADMINISTRATION = Contract.of(ShardAdministration.class);
 
-    public ShardedCaller(Shards shards) {
-        this.shards = shards;
+    private static final int ASSIGNMENTS_PENDING_MAX = 64;
+
+    private final KeyRouter router;
+    private final LongFunction<? extends StateMachineHandle> groups;
+    private final Map<Long, AtomicLong> positions = new ConcurrentHashMap<>();
+    private final HeaderSupport queries = new HeaderSupport();
+    private volatile boolean isConfirmed;
+
+    /** Knows whether the groups accept the headers of routes. */
+    final HeaderSupport headers = new HeaderSupport();
+
+    /**
+     * One group of the client.
+     *
+     * @param key as in {@link Route}
+     */
+    record Target(ShardedCaller client, long groupId, boolean isChosen, String key) {
+        Route route() {
+            return new Route(new Shard(groupId, client.router.groups()), client.isConfirmed, isChosen, key, false);
+        }
     }
 
-    /** A caller like this one, for one group. */
+    public ShardedCaller(KeyRouter router, LongFunction<? extends StateMachineHandle> groups) {
+        this.router = router;
+        this.groups = groups;
+    }
+
+    /** Asks group 1 for the number of groups. Blocks, and returns 0 if no client has routed a command yet. */
+    public static int groupsOf(StateMachineHandle first) {
+        return ((ShardAdministration) ADMINISTRATION.proxy(Caller.of(ADMINISTRATION, first)::await)).$groups();
+    }
+
+    /** Whether a group has had commands, but is not divided by key. */
+    public static CompletableFuture<Boolean> isInUseUndivided(StateMachineHandle group) {
+        Caller caller = Caller.of(ADMINISTRATION, group);
+        return caller.send(new Invocation(ADMINISTRATION.methods().get("$groups"), List.of()))
+                .thenApply(groups -> groups.equals(0) && caller.position().get() > 0);
+    }
+
+    public KeyRouter router() {
+        return router;
+    }
+
+    /** A caller like this one, for a group that the user has chosen. */
     public Caller inGroup(long groupId, Caller like) {
+        if (groupId < 1 || groupId > router.groups()) {
+            throw new IllegalArgumentException("the groups are 1 to " + router.groups() + ", not " + groupId);
+        }
+        return callerOf(new Target(this, groupId, true, null), like);
+    }
+
+    /** The same for the group of a key. */
+    public Caller forKey(String key, Caller like) {
+        return callerOf(new Target(this, router.groupOf(key), true, key), like);
+    }
+
+    /** The same for the group of a call. Throws {@link IllegalArgumentException} if that has no key. */
+    public Caller forCall(Invocation call, Caller like) {
+        return callerOf(new Target(this, router.groupOf(call.requireKey()), false, null), like);
+    }
+
+    private Caller callerOf(Target target, Caller like) {
         return new Caller(
                 like.contract(),
-                shards.group(groupId),
-                positions.computeIfAbsent(groupId, id -> new AtomicLong()),
-                like.view());
+                groups.apply(target.groupId()),
+                positions.computeIfAbsent(target.groupId(), _ -> new AtomicLong()),
+                like.view(),
+                target);
     }
 
-    public long groupOfKey(String key) {
-        return shards.router().groupOf(key);
+    /**
+     * Has group 1 confirm the number of groups.
+     *
+     * @return false if that group cannot, because its leader runs release 0.6.0, or its log has commands. Fails with a
+     *     {@link CallFailedException} that is never {@code UNKNOWN}
+     */
+    public CompletableFuture<Boolean> confirm() {
+        return assign(1).thenApply(isAssigned -> {
+            isConfirmed |= isAssigned;
+            if (!isAssigned) {
+                headers.onRefused();
+            }
+            return isAssigned;
+        });
     }
 
-    /** @throws IllegalArgumentException if the call's first argument is no key */
-    public long groupOf(Invocation call) {
-        Object key = call.arguments().isEmpty() ? null : call.arguments().get(0);
-        if (key instanceof String || key instanceof Long || key instanceof Integer || key instanceof UUID) {
-            return groupOfKey(key.toString());
+    /** The same without a change, for a client that only reads. Yields false also if no number is stored yet. */
+    public CompletableFuture<Boolean> check() {
+        if (isConfirmed) {
+            return CompletableFuture.completedFuture(true);
         }
-        throw new IllegalArgumentException(call.method().name() + " has no String, long, int or UUID as its first"
-                + " argument, so its group is unknown: call it through forKey(key) or inGroup(id)");
+        return send(1, "$hasGroups", List.of(router.groups())).thenApply(result -> {
+            if (Boolean.TRUE.equals(result)) {
+                isConfirmed = true;
+            } else {
+                queries.onRefused();
+            }
+            return isConfirmed;
+        });
+    }
+
+    /** Whether the next query names its route. While no number is stored, that would only cost it two more requests. */
+    boolean routesQuery() {
+        return isConfirmed || queries.allowsNext();
+    }
+
+    /** The same, and then gives all other groups their places. */
+    public CompletableFuture<Void> assignAll() {
+        CompletableFuture<Boolean> done = confirm();
+        for (long next = 2; next <= router.groups(); next += ASSIGNMENTS_PENDING_MAX) {
+            LongStream ids = LongStream.range(next, Math.min(next + ASSIGNMENTS_PENDING_MAX, router.groups() + 1L));
+            done = done.thenCompose(isKnown -> CompletableFuture.allOf(
+                            ids.filter(_ -> isKnown).mapToObj(this::assign).toArray(CompletableFuture<?>[]::new))
+                    .thenApply(_ -> isKnown));
+        }
+        return done.thenAccept(_ -> {});
+    }
+
+    private CompletableFuture<Boolean> assign(long groupId) {
+        return send(groupId, "$assign", List.of(groupId, router.groups())).thenApply(Objects::nonNull);
+    }
+
+    /** Yields null if the group does not know the method, and true for a result of null. */
+    private CompletableFuture<Object> send(long groupId, String method, List<Object> arguments) {
+        Invocation call = new Invocation(ADMINISTRATION.methods().get(method), arguments);
+        return Caller.of(ADMINISTRATION, groups.apply(groupId)).send(call).handle((result, failure) -> {
+            if (failure instanceof RejectedException) {
+                throw new CallFailedException(Kind.REFUSED, failure.getMessage(), null);
+            } else if (failure instanceof CallFailedException e && (e.kind() != Kind.REFUSED || e.getCause() != null)) {
+                throw new CallFailedException(
+                        e.kind() == Kind.REFUSED ? Kind.REFUSED : Kind.UNAVAILABLE,
+                        "group " + groupId + " has not confirmed the number of groups: " + e.getMessage(),
+                        e);
+            }
+            return failure == null ? Objects.requireNonNullElse(result, true) : null;
+        });
     }
 }

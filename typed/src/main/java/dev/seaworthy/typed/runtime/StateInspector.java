@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -76,6 +77,8 @@ public final class StateInspector {
         all.put("version", state.version());
         all.put("position", state.position());
         all.put("suspended", tx.read(State.SUSPENDED_KEY) != null);
+        Optional.ofNullable(tx.keys.shard())
+                .ifPresent(it -> all.put("shard", Json.object("group", it.groupId(), "groups", it.groups())));
         all.put("importing", new Importer(null, tx).unfinished().isPresent());
         all.put("parkedTimers", tx.count(TableFormat.PARKED));
         all.put(
@@ -95,7 +98,8 @@ public final class StateInspector {
                                     "name", name,
                                     "rows", tx.get(TableFormat.SIZES, name).orElse(0L),
                                     "key", typeAt(path + ".key"),
-                                    "value", typeAt(path + ".value"))));
+                                    "value", typeAt(path + ".value"),
+                                    "routedBy", keysOf(path).routingPath())));
             all.put(
                     "indexes",
                     each(
@@ -292,6 +296,7 @@ public final class StateInspector {
                 "due", Instant.ofEpochMilli(timer.dueMillis()),
                 "method", call.get(0),
                 "arguments", call.get(1),
+                "routedBy", Route.headerKeyOf(call),
                 "wallClock", new WallClockTimers(tx).has(id) ? true : null);
     }
 

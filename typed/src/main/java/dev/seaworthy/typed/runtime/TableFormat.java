@@ -5,6 +5,7 @@ import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.codec.KeyBuffer;
 import dev.seaworthy.typed.codec.KeyCodec;
 import dev.seaworthy.typed.codec.Schema;
+import dev.seaworthy.typed.schema.SchemaKey;
 import dev.seaworthy.typed.store.Rows;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class TableFormat<K, V> {
 
     /** Set by the definition, before the first call. */
     final List<IndexFormat<?, K, V>> indexes = new ArrayList<>();
+
+    /** Set by the definition, too. */
+    SchemaKey schemaKey;
 
     final Table<K, V> table;
     final byte[] prefix;
@@ -83,6 +87,11 @@ final class TableFormat<K, V> {
     @SuppressWarnings("unchecked") // the codec is that of K
     K decodeKey(byte[] key) {
         return (K) keys.read(new KeyBuffer(key, prefix.length));
+    }
+
+    /** See {@link SchemaKey#readRoutingKey}. */
+    String routingKeyOf(byte[] key) {
+        return schemaKey.readRoutingKey(new KeyBuffer(key, prefix.length));
     }
 
     Json keyAsJson(K key, int version) {

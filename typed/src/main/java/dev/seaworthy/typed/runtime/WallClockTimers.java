@@ -19,14 +19,13 @@ record WallClockTimers(OpenTransaction tx) {
     private static final int STEP_TIMERS_MAX = 1_000;
 
     /** The ids of the timers that may still need a correction. */
-    private static final TableFormat<Due, String> WAITING =
-            new TableFormat<>(Table.of("#due", Due.class, String.class));
+    static final TableFormat<Due, String> WAITING = new TableFormat<>(Table.of("#due", Due.class, String.class));
 
     private static final ServiceMethod ADJUST =
             Contract.of(BackgroundTimers.class).methods().get(BackgroundTimers.ADJUST_TIMERS);
 
     /** @param digest that of the id, which may already have the maximum length of a key */
-    private record Due(long epochMillis, long digest) {}
+    record Due(long epochMillis, long digest) {}
 
     /** Adds a timer that has just been scheduled. */
     Void add(String timerId) {
@@ -53,7 +52,7 @@ record WallClockTimers(OpenTransaction tx) {
     }
 
     /** Null if the timer is not pending. */
-    private byte[] keyOf(String timerId) {
+    byte[] keyOf(String timerId) {
         byte[] key = TableFormat.TIMERS.encodeKey(timerId);
         byte[] row = tx.read(key);
         return row == null
@@ -92,9 +91,11 @@ record WallClockTimers(OpenTransaction tx) {
     }
 
     private void adjustAfter(Duration delay) {
-        tx.schedule(
-                ADJUST.name(),
-                delay,
-                new Request(new Invocation(ADJUST, List.of())).encode(1).bytes());
+        tx.schedule(ADJUST.name(), delay, adjustment());
+    }
+
+    /** The request of the periodic timer. */
+    static byte[] adjustment() {
+        return new Request(new Invocation(ADJUST, List.of())).encode(1).bytes();
     }
 }

@@ -14,7 +14,10 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Converts the keys of a table or an index between JSON and their sortable form, as {@link KeyCodec} does between
@@ -22,6 +25,8 @@ import java.util.TreeMap;
  */
 public final class SchemaKey {
     private static final KeyCodec NUMBER = KeyCodec.ofScalar("Long").orElseThrow();
+
+    private static final Set<Class<?>> ROUTED = Set.of(String.class, Long.class, Integer.class, UUID.class);
 
     private final String path;
 
@@ -71,6 +76,29 @@ public final class SchemaKey {
         }
         Object value = scalar.read(in);
         return Json.of(constants.isEmpty() ? value : constants.get(((Long) value).intValue()));
+    }
+
+    /** The text by which a key is routed: its own, or that of its first component; null if that has another type. */
+    public String readRoutingKey(KeyBuffer in) {
+        if (scalar == null) {
+            return components.isEmpty()
+                    ? null
+                    : components.values().iterator().next().readRoutingKey(in);
+        }
+        return constants.isEmpty() && ROUTED.contains(scalar.type())
+                ? scalar.read(in).toString()
+                : null;
+    }
+
+    /** The names of the components that lead to the part by which a key is routed, and then its type. */
+    public List<String> routingPath() {
+        if (scalar != null || components.isEmpty()) {
+            return List.of(
+                    scalar == null || !constants.isEmpty() ? "" : scalar.type().getSimpleName());
+        }
+        var first = components.entrySet().iterator().next();
+        return Stream.concat(Stream.of(first.getKey()), first.getValue().routingPath().stream())
+                .toList();
     }
 
     /** @throws InvalidValueException if it is no such key */

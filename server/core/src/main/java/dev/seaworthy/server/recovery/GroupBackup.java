@@ -28,6 +28,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -126,6 +127,26 @@ public record GroupBackup(long clusterId, long nodeId, long groupId, List<Long> 
         writeCommands(content.stateIndex() + 1, log, out);
         out.flush();
         stream.write(digest.digest());
+    }
+
+    /**
+     * Writes a backup that has no state, but only these commands, in the term of this head. It iterates twice.
+     *
+     * @return its head
+     */
+    public GroupBackup writeLog(Iterable<byte[]> commands, OutputStream stream) throws IOException {
+        long count = 0;
+        for (byte[] _ : commands) {
+            count++;
+        }
+        GroupBackup head = new GroupBackup(clusterId, nodeId, groupId, hosts, new EntryId(last.term(), count), stale);
+        Iterator<byte[]> next = commands.iterator();
+        head.write(
+                Content.NONE,
+                null,
+                index -> List.of(new LogEntry(index, last.term(), EntryKind.COMMAND, 0, next.next())),
+                stream);
+        return head;
     }
 
     private void writeHead(DataOutputStream out) throws IOException {

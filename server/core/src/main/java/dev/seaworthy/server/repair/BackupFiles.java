@@ -14,12 +14,15 @@ import dev.seaworthy.storage.files.SetAside;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,13 +34,17 @@ import java.util.stream.Stream;
  * <pre>
  * catalog        says which groups there must be, and where they belong
  * group-N        a {@link GroupBackup}
- * group-N.lost   in its place, if no replica was left
+ * group-N.lost   in its place, if it could not be saved
+ * consistent     exists if no group has received a message while they were saved; has the checksum of each group's file
  * </pre>
  *
  * @param backups in a folder, the catalog's comes first
  * @param lost the ids of the groups without a backup
  */
 public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
+    private static final String CONSISTENT = "consistent";
+    private static final int CHECKSUM_BYTES = 32;
+
     /**
      * @param hosts the node ids on which the group was placed
      * @param certain the last entry, unless the log has a gap that the database is not known to cover. Then a restore
@@ -124,7 +131,46 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     }
 
     static boolean isPartOfFolder(Path file) {
-        return file.getFileName().toString().matches("catalog|group-[0-9]+(\\.lost|\\.part)?");
+        return file.getFileName().toString().matches("catalog|consistent|group-[0-9]+(\\.lost|\\.part)?");
+    }
+
+    /** The groups of which a folder has a backup, in order. */
+    public static List<Long> groupIdsIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(it -> it.getFileName().toString())
+                    .filter(it -> it.matches("group-[0-9]{1,18}"))
+                    .map(it -> Long.parseLong(it.substring("group-".length())))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Whether a folder has a marker for a group that could not be saved. */
+    public static boolean isIncomplete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+            return files.anyMatch(it -> it.getFileName().toString().endsWith(".lost"));
+        }
+    }
+
+    static void markConsistent(Path folder) throws IOException {
+        Directories.replace(folder.resolve(CONSISTENT), checksumsIn(folder));
+    }
+
+    /** Whether a path is a folder whose groups are known to agree about their messages. Others may, too. */
+    public static boolean isMarkedConsistent(Path path) throws IOException {
+        Path marker = path.resolve(CONSISTENT);
+        return Files.isRegularFile(marker) && Arrays.equals(Files.readAllBytes(marker), checksumsIn(path));
+    }
+
+    private static byte[] checksumsIn(Path folder) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (long groupId : groupIdsIn(folder)) {
+            try (InputStream in = Files.newInputStream(fileOf(folder, groupId))) {
+                in.skipNBytes(Files.size(fileOf(folder, groupId)) - CHECKSUM_BYTES);
+                lines.append(groupId + " " + HexFormat.of().formatHex(in.readAllBytes()) + "\n");
+            }
+        }
+        return lines.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     static String nameOf(long groupId) {

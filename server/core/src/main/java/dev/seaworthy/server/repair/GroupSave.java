@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Writes the backup of a group to a file, or those of all groups to a folder.
+ * Writes the backup of a group to a file, or those of all groups to a folder. That has a marker for each group that
+ * could not be saved. Running groups {@linkplain DeliveryHolds hold} each other's messages meanwhile.
  *
  * @param group empty for all
  */
@@ -30,11 +33,34 @@ public record GroupSave(Optional<Long> group, boolean allowStale, Operator opera
         }
         // One group can have a quorum although the catalog has none.
         GroupCatalog known = hosts.catalog(/* allowStale= */ true);
-        write(
-                (groupId, out) -> save(hosts, known, groupId, out)
-                        // It may have been created or moved since.
-                        || save(hosts, hosts.catalog(/* allowStale= */ true), groupId, out),
-                target);
+        BackupSource source = (groupId, out) -> save(hosts, known, groupId, out)
+                // It may have been created or moved since.
+                || save(hosts, hosts.catalog(/* allowStale= */ true), groupId, out);
+        if (group.isPresent()) {
+            write(source, target, operator);
+            return;
+        }
+        DeliveryHolds holds = new DeliveryHolds(endpoints, /* isOfRestore= */ false);
+        holds.begin(known.placementsAfter(GroupCatalog.GROUP_ID).stream()
+                .filter(it -> hosts.of(it).canElect())
+                .map(GroupPlacement::groupId)
+                .toList());
+        List<Long> saved = null;
+        try {
+            write(source, target, (step, count) -> {
+                operator.add(step, count);
+                holds.renewIfDue();
+            });
+            saved = BackupFiles.groupIdsIn(target);
+        } finally {
+            // A stale copy may be older than its hold, and a missing group has not waited.
+            if (holds.end(saved == null ? List.of() : saved)
+                    && saved != null
+                    && !allowStale
+                    && !BackupFiles.isIncomplete(target)) {
+                BackupFiles.markConsistent(target);
+            }
+        }
     }
 
     private boolean save(RunningHosts hosts, GroupCatalog catalog, long groupId, OutputStream out) throws IOException {
@@ -43,7 +69,9 @@ public record GroupSave(Optional<Long> group, boolean allowStale, Operator opera
             return groupId == GroupCatalog.GROUP_ID
                     && hosts.source(id -> hosts.ofCatalog(), allowStale).save(groupId, out);
         }
-        return hosts.source(id -> hosts.of(placement), allowStale).save(groupId, out);
+        // Among many groups, each one without a quorum would use up the timeout.
+        return (allowStale || group.isPresent() || hosts.of(placement).canElect())
+                && hosts.source(id -> hosts.of(placement), allowStale).save(groupId, out);
     }
 
     /** Writes it from the data directory of a stopped host, which stays as it is. */
@@ -59,11 +87,11 @@ public record GroupSave(Optional<Long> group, boolean allowStale, Operator opera
                 HostDirectory.identityOf(data);
             }
             RuntimeMarker.requireUnlessDamaged(data, "GroupServer");
-            write(new SalvageSource(salvage, operator), target);
+            write(new SalvageSource(salvage, operator), target, operator);
         }
     }
 
-    private void write(BackupSource source, Path target) throws IOException {
+    private void write(BackupSource source, Path target, BackupProgress progress) throws IOException {
         if (group.isPresent()) {
             require(source, group.get(), target);
             return;
@@ -72,25 +100,23 @@ public record GroupSave(Optional<Long> group, boolean allowStale, Operator opera
         Files.createDirectory(target);
         Directories.keepPrivate(target);
         try {
-            writeFolder(source, target);
+            writeFolder(source, target, progress);
         } catch (IOException | RuntimeException e) {
             deleteFolder(target);
             throw e;
         }
     }
 
-    private void writeFolder(BackupSource source, Path folder) throws IOException {
+    private void writeFolder(BackupSource source, Path folder, BackupProgress progress) throws IOException {
+        Set<Long> unavailable = new TreeSet<>();
         List<Long> missing = List.of();
         List<Long> missingBefore;
         // A group without a replica may have been deleted, which a newer catalog shows.
         do {
             missingBefore = missing;
-            missing = addGroups(source, folder);
+            missing = addGroups(source, folder, unavailable, progress);
         } while (!missingBefore.containsAll(missing));
         for (long groupId : missing) {
-            if (!allowStale) {
-                throw noReplica(groupId);
-            }
             Files.createFile(BackupFiles.lostMarkerOf(folder, groupId));
         }
         for (long groupId : source.unplacedGroupIds()) {
@@ -104,14 +130,30 @@ public record GroupSave(Optional<Long> group, boolean allowStale, Operator opera
         Directories.sync(folder);
     }
 
-    /** Saves the catalog, and those of its groups that the folder lacks. Returns the ones without a replica. */
-    private List<Long> addGroups(BackupSource source, Path folder) throws IOException {
+    /**
+     * Saves the catalog, and those of its groups that the folder lacks. Returns the ones that it could not.
+     *
+     * @param unavailable the groups that have used up the timeout before
+     */
+    private List<Long> addGroups(BackupSource source, Path folder, Set<Long> unavailable, BackupProgress progress)
+            throws IOException {
         require(source, GroupCatalog.GROUP_ID, BackupFiles.fileOf(folder, GroupCatalog.GROUP_ID));
         List<Long> missing = new ArrayList<>();
         for (GroupPlacement placement : BackupFiles.placementsIn(folder)) {
-            Path file = BackupFiles.fileOf(folder, placement.groupId());
-            if (Files.notExists(file) && !source.save(placement.groupId(), file, operator)) {
-                missing.add(placement.groupId());
+            long id = placement.groupId();
+            Path file = BackupFiles.fileOf(folder, id);
+            try {
+                if (Files.notExists(file) && (unavailable.contains(id) || !source.save(id, file, progress))) {
+                    missing.add(id);
+                }
+            } catch (HostCallException e) {
+                if (e.kind() == HostCallException.Kind.REFUSED) {
+                    throw e;
+                }
+                operator.onWarning("group " + id + " was not saved: " + e.getMessage());
+                Files.deleteIfExists(file);
+                unavailable.add(id);
+                missing.add(id);
             }
         }
         return missing;

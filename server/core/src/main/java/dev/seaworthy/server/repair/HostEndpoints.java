@@ -11,8 +11,18 @@ import java.util.function.LongSupplier;
  * @param clock monotonic nanoseconds
  * @param sleeper waits for so many nanoseconds
  */
-public record HostEndpoints(List<HostConnection> hosts, long timeoutNanos, LongSupplier clock, LongConsumer sleeper) {
+public record HostEndpoints(
+        List<HostConnection> hosts,
+        long timeoutNanos,
+        LongSupplier clock,
+        LongConsumer sleeper,
+        ServiceCommands services) {
     private static final long RETRY_NANOS = 200_000_000;
+
+    /** For hosts without typed services, or a procedure that neither saves nor restores. */
+    public HostEndpoints(List<HostConnection> hosts, long timeoutNanos, LongSupplier clock, LongConsumer sleeper) {
+        this(hosts, timeoutNanos, clock, sleeper, ServiceCommands.NONE);
+    }
 
     /** Begins a timeout. The result pauses before a further attempt, or returns false if the timeout has passed. */
     BooleanSupplier retries() {

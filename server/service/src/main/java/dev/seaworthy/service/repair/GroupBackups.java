@@ -1,6 +1,7 @@
 package dev.seaworthy.service.repair;
 
 import dev.seaworthy.client.ConnectOptions;
+import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
 public final class GroupBackups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupBackups.class);
 
+    private static final String GAPS = " has groups that may disagree about the calls of a GroupOutbox, which"
+            + " 'seaworthy snapshot verify' checks";
+
     /** What a restore does with a group that exists. */
     public enum IfExists {
         REFUSE,
@@ -46,6 +50,7 @@ public final class GroupBackups implements AutoCloseable {
     private final List<HostPort> hosts;
     private final Duration timeout;
     private final KvClient client;
+    private final GroupClient groups;
 
     /**
      * Connects on the first use.
@@ -57,6 +62,7 @@ public final class GroupBackups implements AutoCloseable {
         hosts = options.members().stream().map(HostPort::parse).toList();
         timeout = options.timeout();
         client = new KvClient(options);
+        groups = new GroupClient(options);
     }
 
     /**
@@ -68,7 +74,12 @@ public final class GroupBackups implements AutoCloseable {
         save(Optional.of(groupId), file);
     }
 
-    /** The same for the catalog and all groups, into a new folder. Each group is saved at its own moment. */
+    /**
+     * The same for the catalog and all groups, into a new folder. The calls between the groups of a typed service wait
+     * meanwhile, so that the groups agree about them.
+     *
+     * @throws IOException also if a group could not be saved, or may have received such a call. The folder then exists
+     */
     public void saveAll(Path folder) throws IOException {
         save(Optional.empty(), folder);
     }
@@ -80,14 +91,21 @@ public final class GroupBackups implements AutoCloseable {
         Path part = BackupFiles.partOf(target);
         GrpcHostConnection.run(
                 client,
+                groups,
                 allHosts(),
                 timeout,
                 it -> new GroupSave(group, /* allowStale= */ false, new Outcomes()).fromHosts(it, part));
+        List<Long> lost;
         try {
-            BackupFiles.verify(part, BackupProgress.NONE);
+            lost = BackupFiles.verify(part, BackupProgress.NONE).lost();
             Directories.rename(part, target);
         } finally {
             Directories.delete(part);
+        }
+        if (!lost.isEmpty()) {
+            throw new IOException(target + " is incomplete: the groups " + lost + " have no quorum");
+        } else if (mayHaveGaps(target)) {
+            throw new IOException(target + GAPS);
         }
     }
 
@@ -119,12 +137,19 @@ public final class GroupBackups implements AutoCloseable {
         try (ScratchFolder scratch = ScratchFolder.ofSystem()) {
             BackupFiles files = new GroupUpload(restore, acceptsStoreLoss, Optional.empty(), BackupProgress.NONE)
                     .prepare(backup, scratch);
-            GrpcHostConnection.run(client, allHosts(), timeout, it -> restore.run(files, it, outcomes));
+            if (mayHaveGaps(backup)) {
+                outcomes.onWarning(backup + GAPS);
+            }
+            GrpcHostConnection.run(client, groups, allHosts(), timeout, it -> restore.run(files, it, outcomes));
         }
         if (!outcomes.failed.isEmpty()) {
             throw new IOException(
                     "the groups " + outcomes.failed + " were not restored from " + backup + "; the log has the causes");
         }
+    }
+
+    private static boolean mayHaveGaps(Path backup) throws IOException {
+        return Files.isDirectory(backup) && !BackupFiles.isMarkedConsistent(backup);
     }
 
     private List<HostPort> allHosts() {
@@ -133,6 +158,7 @@ public final class GroupBackups implements AutoCloseable {
 
     @Override
     public void close() {
+        groups.close();
         client.close();
     }
 

@@ -41,7 +41,11 @@ public record GroupUpload(
         if (!BackupFiles.isAt(backup)) {
             return new BackupFiles(backup, List.of(ofMember(backup, scratch)), List.of());
         }
-        BackupFiles files = BackupFiles.verify(backup, progress);
+        return prepare(BackupFiles.verify(backup, progress), scratch);
+    }
+
+    /** The same for verified backups of groups. */
+    public BackupFiles prepare(BackupFiles files, ScratchFolder scratch) throws IOException {
         List<BackupFiles.Item> items = new ArrayList<>();
         for (BackupFiles.Item item : files.backups()) {
             items.add(
@@ -49,7 +53,7 @@ public record GroupUpload(
                             ? item
                             : suspended(item, scratch));
         }
-        return new BackupFiles(backup, items, files.lost());
+        return new BackupFiles(files.path(), items, files.lost());
     }
 
     private BackupFiles.Item ofMember(Path file, ScratchFolder scratch) throws IOException {

@@ -2,11 +2,13 @@ package dev.seaworthy.service.repair;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaPosition;
+import dev.seaworthy.etcd.ReplicaDetails;
 import dev.seaworthy.etcd.groups.FenceRequest;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
 import dev.seaworthy.etcd.groups.GroupRequest;
@@ -54,14 +56,22 @@ public record GrpcHostConnection(KvClient client, HostPort endpoint) implements 
         void run(HostEndpoints hosts) throws IOException;
     }
 
-    /** @throws KvClientException if a call fails */
-    public static void run(KvClient client, List<HostPort> endpoints, Duration timeout, Procedure procedure)
+    /**
+     * @param groups reaches the same hosts
+     * @throws KvClientException if a call fails
+     */
+    public static void run(
+            KvClient client, GroupClient groups, List<HostPort> endpoints, Duration timeout, Procedure procedure)
             throws IOException {
-        List<HostConnection> hosts = endpoints.stream()
-                .<HostConnection>map(it -> new GrpcHostConnection(client, it))
-                .toList();
+        List<GrpcHostConnection> hosts =
+                endpoints.stream().map(it -> new GrpcHostConnection(client, it)).toList();
         try {
-            procedure.run(new HostEndpoints(hosts, timeout.toNanos(), System::nanoTime, LockSupport::parkNanos));
+            procedure.run(new HostEndpoints(
+                    List.copyOf(hosts),
+                    timeout.toNanos(),
+                    System::nanoTime,
+                    LockSupport::parkNanos,
+                    new GrpcServiceCommands(hosts, groups, timeout)));
         } catch (HostCallException e) {
             throw (KvClientException) e.getCause();
         }
@@ -139,6 +149,16 @@ public record GrpcHostConnection(KvClient client, HostPort endpoint) implements 
         return Optional.of(ask(GroupsGrpc.getReplicaStatusMethod(), request(groupId)))
                 .filter(it -> it.getState() == ReplicaStatusResponse.State.HALTED)
                 .map(ReplicaStatusResponse::getDetail);
+    }
+
+    /** Whether the group runs a typed service whose log has outcomes, or will; empty if no replica runs here. */
+    Optional<Boolean> hasOutcomes(long groupId) {
+        return Optional.of(ask(GroupsGrpc.getReplicaStatusMethod(), request(groupId)))
+                .filter(ReplicaStatusResponse::hasReplica)
+                .filter(it ->
+                        !it.getProvisional() || it.getReplica().getServiceLog() == ReplicaDetails.ServiceLog.OUTCOMES)
+                .map(it -> it.getReplica().getServiceLog())
+                .map(it -> it == ReplicaDetails.ServiceLog.OUTCOMES || it == ReplicaDetails.ServiceLog.UNDECIDED);
     }
 
     @Override

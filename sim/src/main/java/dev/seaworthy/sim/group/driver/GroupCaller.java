@@ -191,9 +191,7 @@ final class GroupCaller {
 
         private void onAnswer(byte[] result) {
             Object answer = script.decodeAnswer(operation, result);
-            CallMonitor source = attempts.stream()
-                    .reduce((a, b) -> b.indexOfAnswer(result) >= a.indexOfAnswer(result) ? b : a)
-                    .orElseThrow();
+            CallMonitor source = CallMonitor.sourceOf(result, attempts);
             seenIndex = Math.max(seenIndex, source.indexOfAnswer(result));
             source.group.history.onAnswered(operation, source.indexOfAnswer(result), answer);
         }

@@ -6,6 +6,8 @@ import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.RemovedHostOracle;
 import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.group.driver.ConvergenceOracle.Defect;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.Variation;
@@ -13,6 +15,7 @@ import dev.seaworthy.sim.world.World;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * What hosts must do after the heal: come to rest without any request, answer a client in every group, come to rest
@@ -70,6 +73,28 @@ final class HealedPhase {
     }
 
     void onHealed() {
+        if (cluster.workload == null) {
+            checkAtRest();
+        } else {
+            settle();
+        }
+    }
+
+    /** The service needs all its groups, and an operator who has ended. */
+    private void settle() {
+        DrawSequence draws = world.draws(RandomStream.OPERATOR, 0, world.now());
+        long[] missing = LongStream.rangeClosed(1, cluster.workload.groups())
+                .filter(it -> !cluster.groups.containsKey(it))
+                .toArray();
+        LongStream.of(missing).forEach(it -> operator.create(it, cluster.target(0, it, draws), draws));
+        if (missing.length > 0 || steps.hasClients()) {
+            world.after(world.timeoutNanos(), this::settle);
+        } else {
+            cluster.workload.settle(this::checkAtRest);
+        }
+    }
+
+    private void checkAtRest() {
         Consumer<Runnable> afterPlan = then -> {
             repaired = false;
             awaitRest(world.now(), then);
@@ -161,7 +186,7 @@ final class HealedPhase {
 
     private void callEveryGroup() {
         for (GroupGhost group : cluster.groups.values()) {
-            if (group.placement() != null && world.violation() == null) {
+            if (group.placement() != null && world.violation() == null && cluster.workload == null) {
                 unanswered.add(group.id);
                 new GroupCaller(cluster, group, SHARED_CLIENT_PERCENT)
                         .finish(FINAL_CALLS, () -> unanswered.remove(group.id));

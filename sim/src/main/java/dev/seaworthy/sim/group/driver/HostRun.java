@@ -155,7 +155,9 @@ public final class HostRun implements Cluster {
 
     @Override
     public void close() {
-
+        if (cluster.workload != null) {
+            cluster.workload.close();
+        }
         cluster.hosts.forEach(host -> host.applications.close());
         cluster.groups.values().stream()
                 .flatMap(GroupGhost::generations)

@@ -23,6 +23,7 @@ import dev.seaworthy.server.repair.HostConnection;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.server.repair.HostFiles;
 import dev.seaworthy.server.repair.Operator;
+import dev.seaworthy.server.repair.ServiceCommands;
 import dev.seaworthy.sim.durable.FileImage;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.group.GroupGhost;
@@ -54,6 +55,7 @@ import java.util.function.Function;
  */
 final class RecoveryOperator implements Operator, AutoCloseable {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
+    private static final String ALL = "all-groups";
     private static final int PATIENCE_TIMEOUTS = 2;
     private static final int CALL_TIMEOUTS = 30;
 
@@ -67,10 +69,13 @@ final class RecoveryOperator implements Operator, AutoCloseable {
     final List<Long> lost = new ArrayList<>();
 
     private boolean acceptsDamage;
+    private int warnings;
 
     /** What a disaster checks or disturbs when a call arrives. */
     interface Disaster {
         ReplicaImage load(long groupId, byte[] backup) throws IOException;
+
+        default void beforeCall() {}
 
         void onFencing();
 
@@ -117,6 +122,33 @@ final class RecoveryOperator implements Operator, AutoCloseable {
             new GroupSave(Optional.of(groupId), /* allowStale= */ false, this).fromHosts(endpoints, backupOf(groupId));
             saved.onSaved(Files.readAllBytes(backupOf(groupId)));
         });
+    }
+
+    /** Returns the backups of all groups in order, or none unless the command has marked them as consistent. */
+    List<byte[]> saveAll() {
+        List<byte[]> backups = new ArrayList<>();
+        Path all = folder.resolve(ALL);
+        run("saves all groups", endpoints -> {
+            new GroupSave(Optional.empty(), /* allowStale= */ false, this).fromHosts(endpoints, all);
+            for (BackupFiles.Item item : BackupFiles.isMarkedConsistent(all)
+                    ? BackupFiles.verify(all, this).backups()
+                    : List.<BackupFiles.Item>of()) {
+                if (item.head().groupId() != CATALOG) {
+                    backups.add(Files.readAllBytes(item.file()));
+                }
+            }
+        });
+        return backups;
+    }
+
+    /** Restores those backups in place. Returns whether the command has succeeded without a warning. */
+    boolean restoreAll(List<Long> nodeIds, List<Long> lostIds) {
+        warnings = 0;
+        GroupRestore restore = new GroupRestore(null, nodeIds, /* replace= */ true, lostIds);
+        run(
+                "restores all groups",
+                endpoints -> restore.run(BackupFiles.verify(folder.resolve(ALL), this), endpoints, this));
+        return warnings == 0;
     }
 
     private Path backupOf(long groupId) {
@@ -172,7 +204,8 @@ final class RecoveryOperator implements Operator, AutoCloseable {
                     connections,
                     PATIENCE_TIMEOUTS * world.timeoutNanos(),
                     world::now,
-                    nanos -> world.runFor(Math.min(nanos, world.timeoutNanos()))));
+                    nanos -> world.runFor(Math.min(nanos, world.timeoutNanos())),
+                    cluster.workload == null ? ServiceCommands.NONE : cluster.workload.commands()));
             return null;
         } catch (IOException | StoreException | HostCallException e) {
             onWarning(e.getMessage());
@@ -200,12 +233,13 @@ final class RecoveryOperator implements Operator, AutoCloseable {
 
     @Override
     public void onWarning(String warning) {
+        warnings++;
         trace("reads: " + warning);
     }
 
     @Override
     public void onResult(Operator.Result result) {
-        onWarning(result.describe());
+        trace("reads: " + result.describe());
         if (result.outcome().equals("lost")) {
             lost.add(result.groupId());
         }
@@ -218,6 +252,7 @@ final class RecoveryOperator implements Operator, AutoCloseable {
 
     /** See {@link DirectConnection.Host#await}. */
     <T> Optional<T> await(SimHost host, BiConsumer<BackupCalls, Consumer<T>> call) {
+        disaster.beforeCall();
         HostProcess process = host.process;
         if (process == null) {
             return Optional.empty();

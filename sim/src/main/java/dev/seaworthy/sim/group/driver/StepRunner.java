@@ -49,8 +49,10 @@ final class StepRunner {
     DrawSequence disaster;
 
     private int clients;
+    private int scriptedClients;
     private boolean flooding;
     private boolean hasLostHosts;
+    private boolean isSavingAll;
 
     StepRunner(HostCluster cluster, GroupOperator operator) {
         this.cluster = cluster;
@@ -91,6 +93,18 @@ final class StepRunner {
                     clients++;
                     world.runBlocking(() -> {
                         new GroupDisaster(cluster, operator, this, draws).loseMinority(group);
+                        clients--;
+                    });
+                }
+            }
+            case SAVE_ALL, RESTORE_ALL -> {
+                // A procedure that begins during another one would hold that up.
+                if (cluster.workload != null && !isSavingAll) {
+                    isSavingAll = true;
+                    clients++;
+                    world.runBlocking(() -> {
+                        new ServiceBackup(cluster, draws).run(step.kind() == HostStep.Kind.RESTORE_ALL);
+                        isSavingAll = false;
                         clients--;
                     });
                 }
@@ -160,6 +174,10 @@ final class StepRunner {
     }
 
     void addClient(GroupGhost group, int calls, long forNanos, long pauseNanos, Runnable done) {
+        if (cluster.workload != null) {
+            cluster.workload.addClient(forNanos, world.draws(RandomStream.CALL, 0, ++scriptedClients), done);
+            return;
+        }
         clients++;
         new GroupCaller(cluster, group, group.flooders > 0 ? FLOOD_SHARED_PERCENT : SHARED_PERCENT)
                 .call(calls, forNanos, pauseNanos, () -> {

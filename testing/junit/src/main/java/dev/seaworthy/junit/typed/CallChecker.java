@@ -18,7 +18,9 @@ import dev.seaworthy.typed.store.State;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Checks the calls of one replica, from its first command on. Not thread safe. */
@@ -163,6 +165,12 @@ final class CallChecker implements CallObserver {
                 ? !Arrays.equals(expected.reply(), result.reply())
                 : !reply.status().equals(actual.status())) {
             throw wrongAnswer(execution, actual, CallFormatter.format(reply), null);
+        }
+        List<String> unmatched = new ArrayList<>(result.messages());
+        for (String message : expected.messages()) {
+            if (!unmatched.remove(message)) {
+                throw missingEffect(execution, "of sending " + message + ", and has sent " + result.messages());
+            }
         }
         for (Effect effect : expected.effects()) {
             if (!result.effects().contains(effect)) {

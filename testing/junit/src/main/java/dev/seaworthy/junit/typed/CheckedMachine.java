@@ -88,6 +88,10 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
         return AuthenticatedRequest.decode(request).caller().isEmpty() ? authenticated : request;
     }
 
+    MemoryMachine machine() {
+        return machine;
+    }
+
     Definition definition() {
         return machine.definition();
     }
@@ -110,7 +114,9 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
                     // The specification cannot wait for a worker, because it changes with the next entry.
                     @Override
                     public Query prepare(byte[] query, EvaluationListener failures) {
-                        byte[] answer = query(query);
+                        byte[] refusal = machine.refusalOfRoute(AuthenticatedRequest.decode(withCallerOfScript(query))
+                                .bytes());
+                        byte[] answer = refusal == null ? query(query) : refusal;
                         return queryOf(() -> answer);
                     }
                 };

@@ -4,11 +4,14 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Turn;
+import dev.seaworthy.typed.Declaration;
+import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.outbox.Delivery;
 import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.OutboxAdministration;
 import dev.seaworthy.typed.runtime.Reply;
 import dev.seaworthy.typed.runtime.ServiceMethod;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 
@@ -19,6 +22,9 @@ import java.util.function.Function;
  */
 final class RelayCalls {
     private static final int HANDLER_FAILURE_PERCENT = 10;
+
+    /** The first assignment may get lost. */
+    private static final int ASSIGNMENT_TURNS = 50;
 
     /** Decodes the answer of a call, and keeps it for the rest of its pass. */
     private static final class Step implements Function<byte[], Object> {
@@ -46,7 +52,12 @@ final class RelayCalls {
     private RelayCalls() {}
 
     /** The next call of a pass, or sometimes the first of a new one; null if the client is to run a script. */
-    static Call next(Turn turn) {
+    static Call next(Turn turn, List<Declaration> outboxes) {
+        if (turn.number() % ASSIGNMENT_TURNS == 0 && outboxes.stream().anyMatch(GroupOutbox.class::isInstance)) {
+            // As the only group, it owns the key of every message.
+            byte[] assign = "[\"$assign\",[1,1]]".getBytes(StandardCharsets.UTF_8);
+            return new Call(true, "$assign(1, 1)", null, null, assign, _ -> "done", 1);
+        }
         if (turn.lastCall() != null && turn.lastCall().answer() instanceof Step last) {
             return last.number + 1 == turn.number() ? continued(last, turn) : null;
         }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Turn;
 import dev.seaworthy.sim.testing.Workload;
+import dev.seaworthy.typed.Declaration;
 import dev.seaworthy.typed.runtime.Contract;
 import dev.seaworthy.typed.runtime.Invocation;
 import dev.seaworthy.typed.runtime.Reply;
@@ -20,10 +21,10 @@ import java.util.stream.Stream;
  * call without one. Its progress travels with that call.
  *
  * @param callers the names of the clients, in turn; none if they are anonymous
- * @param relays whether clients also deliver messages between their scripts
+ * @param outboxes those of the service. Clients also deliver their messages between their scripts
  */
 record ScriptedWorkload<S>(
-        Class<S> type, List<ServiceSimulation.Script<S>> scripts, List<String> callers, boolean relays)
+        Class<S> type, List<ServiceSimulation.Script<S>> scripts, List<String> callers, List<Declaration> outboxes)
         implements Workload {
     /** How many scripts in a row may end without a call. */
     private static final int EMPTY_SCRIPTS_MAX = 1_000;
@@ -82,7 +83,7 @@ record ScriptedWorkload<S>(
                 return next;
             }
         }
-        Call ofRelay = relays ? RelayCalls.next(turn) : null;
+        Call ofRelay = outboxes.isEmpty() ? null : RelayCalls.next(turn, outboxes);
         return ofRelay != null
                 ? ofRelay
                 : Objects.requireNonNull(new Replay(turn.fromStart(), List.of()).run(), "the scripts make no call");

@@ -1,5 +1,6 @@
 package dev.seaworthy.junit.typed;
 
+import dev.seaworthy.sim.shard.ShardedApplication;
 import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.Turn;
@@ -10,6 +11,7 @@ import dev.seaworthy.typed.runtime.Contract;
 import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.MemoryMachine;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +31,8 @@ import java.util.stream.Stream;
  * checked by {@linkplain #invariant invariants} and a {@linkplain #specification(Supplier) specification}.
  *
  * <p>The messages of outboxes are delivered under the same faults. A call for another group is executed by the group
- * that has sent it, so that an invariant can cover both sides.
+ * that has sent it, so that an invariant can cover both sides. For real groups and your own client code, use
+ * {@link #inShards}.
  *
  * <p>After clean seeds, some of the calls are repeated with extreme arguments, in another JVM. An undeclared exception
  * for those, or a call of files, sockets or processes in a command, is a warning unless the simulation is
@@ -54,9 +57,9 @@ public final class ServiceSimulation<S> {
         void run(S service, Turn turn) throws Exception;
     }
 
-    private final Service<S> service;
+    final Service<S> service;
     private final List<Script<S>> scripts;
-    private final List<String> callers;
+    final List<String> callers;
     private final Checks checks;
 
     /** Null without an upgrade. */
@@ -118,8 +121,8 @@ public final class ServiceSimulation<S> {
 
     /**
      * The same for an implementation that keeps a transaction. In each call, that gives the time, ids, random values
-     * and version which the rules get. The rules must have each timer and event that the implementation schedules,
-     * cancels or publishes there.
+     * and version which the rules get. The rules must have each timer, event and message that the implementation
+     * schedules, cancels, publishes or sends there.
      */
     public ServiceSimulation<S> specification(Function<Transaction, ? extends S> instances) {
         return with(new Checks(
@@ -181,10 +184,36 @@ public final class ServiceSimulation<S> {
         return previous == null ? simulation : simulation.upgradingFrom(this::previousMachine);
     }
 
-    /** The same in many groups, each with its own state and clients. */
+    /** The same in many groups, each with its own state and clients. They do not call each other. */
     public GroupSimulation inManyGroups() {
+        return onHosts(checkedWorkload());
+    }
+
+    /**
+     * The service divided by {@link dev.seaworthy.typed.Key} among so many groups, with further ways to test it. The
+     * scripts, the invariants and the specification of this simulation apply to each group. It has no extreme
+     * arguments, and no warnings.
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     * @throws IllegalStateException after {@link #replicatingCommands}, or as {@link #inOneGroup} does for the rules
+     */
+    public ShardedSimulation<S> inShards(int groups) {
+        if (groups < 1) {
+            throw new IllegalArgumentException("keys need at least 1 group, not " + groups);
+        } else if (!checks.hasOutcomes()) {
+            throw new IllegalStateException(
+                    "groups that replicate commands cannot call each other or check their keys");
+        }
+        var _ = checkCode(definitionOf(service));
+        List<ShardedApplication.Script<S>> clients = scripts.stream()
+                .<ShardedApplication.Script<S>>map(it -> (client, turn) -> it.run(client.blocking(), turn))
+                .toList();
+        return new ShardedSimulation<>(this, groups, clients, Map.of(), List.of());
+    }
+
+    GroupSimulation onHosts(Workload workload) {
         GroupSimulation simulation = GroupSimulation.of(this::newMachine)
-                .workload(checkedWorkload())
+                .workload(workload)
                 .jobs(Runtime.getRuntime().availableProcessors());
         return previous == null ? simulation : simulation.upgradingFrom(this::previousMachine);
     }
@@ -201,18 +230,21 @@ public final class ServiceSimulation<S> {
             throw new IllegalStateException("the simulation has nothing to try: add a script with calls(...)");
         }
         Definition definition = definitionOf(service);
-        List<CodeCheck.Warning> code = checks.readsCode() ? CodeCheck.run(definition) : List.of();
-        ServiceWorkload workload = new ServiceWorkload(
-                new ScriptedWorkload<>(
-                        service.type(), scripts, callers, !definition.outboxes().isEmpty()),
+        return new ServiceWorkload(
+                new ScriptedWorkload<>(service.type(), scripts, callers, definition.outboxes()),
                 definition,
-                code,
+                checkCode(definition),
                 findings,
                 checks);
+    }
+
+    private List<CodeCheck.Warning> checkCode(Definition definition) {
+        List<CodeCheck.Warning> code = checks.readsCode() ? CodeCheck.run(definition) : List.of();
         if (checks.isStrict() && !code.isEmpty()) {
-            throw new IllegalStateException(String.join("\n", workload.warningsBeforeSeeds()));
+            throw new IllegalStateException(String.join(
+                    "\n", code.stream().map(CodeCheck.Warning::message).toList()));
         }
-        return workload;
+        return code;
     }
 
     private CheckedMachine newMachine() {

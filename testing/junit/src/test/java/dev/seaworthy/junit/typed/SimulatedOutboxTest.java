@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.junit.SimulationTest;
 import dev.seaworthy.junit.Trial;
+import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.OnTimer;
 import dev.seaworthy.typed.Outbox;
@@ -15,6 +16,7 @@ import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.Transaction;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Rules that throw unless each call arrives once and in order, and each rejection has one callback. */
 class SimulatedOutboxTest {
@@ -90,5 +92,30 @@ class SimulatedOutboxTest {
     @SimulationTest(seeds = 5)
     void theSameHoldsOnHosts(Trial trial) {
         trial.run(simulation().inManyGroups());
+    }
+
+    @Test
+    void messageThatOnlyTheSpecificationSendsIsFound() {
+        Simulation forgetful = simulation()
+                .specification(tx -> new Numbers() {
+                    @Override
+                    public void send(boolean toFirst) {
+                        tx.send(Rules.LOG, "forgotten");
+                    }
+
+                    @Override
+                    public void receive(long group, long number) {}
+
+                    @Override
+                    public void onRejected(long group, long number) {}
+
+                    @Override
+                    public String whoAmI() {
+                        return null;
+                    }
+                })
+                .inOneGroup();
+        String failure = forgetful.replay(forgetful.scenario(1)).orElseThrow().toString();
+        assertTrue(failure.contains("forgotten"), failure);
     }
 }

@@ -1,0 +1,198 @@
+package dev.seaworthy.typed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.client.KeyRouter;
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.typed.runtime.MemoryMachine;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A group of a service that is divided by key keeps to its own keys. */
+class OwnedKeysTest {
+    private static final KeyRouter FOUR = new KeyRouter(4);
+    private static final String ANN = "ann";
+    private static final String FOREIGN = IntStream.range(0, 9)
+            .mapToObj(it -> "user" + it)
+            .filter(it -> FOUR.groupOf(it) != FOUR.groupOf(ANN))
+            .findFirst()
+            .orElseThrow();
+
+    interface Users {
+        record User(String login, String nickname) {}
+
+        void put(String name, String login, String nickname);
+
+        void copy(String from, String to);
+
+        void touch(int times, @Key String name);
+
+        void touchLater(String name, String other);
+
+        long newId(String name);
+
+        void newIdLater(String name);
+
+        UUID newUuid(String name);
+
+        @Query
+        boolean has(String name);
+    }
+
+    record Rules(Transaction tx) implements Users {
+        static final Table<String, User> USERS = Table.of("users", String.class, User.class);
+        static final Index<String, String, User> LOGINS =
+                USERS.index("byLogin", String.class, User::login).unique();
+        static final Index<String, String, User> NICKNAMES =
+                USERS.index("byNickname", String.class, User::nickname).uniquePerGroup();
+
+        @Override
+        public void put(String name, String login, String nickname) {
+            tx.put(USERS, name, new User(login, nickname));
+        }
+
+        @Override
+        public void copy(String from, String to) {
+            put(to, from, from);
+        }
+
+        @Override
+        public void touch(int times, String name) {
+            put(name, name, name);
+        }
+
+        @Override
+        public void touchLater(String name, String other) {
+            tx.schedule("touch", Duration.ZERO, Users.class, it -> it.touch(1, other));
+        }
+
+        @Override
+        public long newId(String name) {
+            return tx.nextId("id");
+        }
+
+        @Override
+        public void newIdLater(String name) {
+            tx.schedule("id", Duration.ZERO, Users.class, it -> it.newId("other"));
+        }
+
+        @Override
+        public UUID newUuid(String name) {
+            return tx.randomUuid();
+        }
+
+        @Override
+        public boolean has(String name) {
+            return tx.contains(USERS, name);
+        }
+    }
+
+    private final Map<Long, Driver> groups = new HashMap<>();
+    private final Users users = clientOf(4).blocking();
+
+    private Driver group(long id) {
+        return groups.computeIfAbsent(id, _ -> {
+            Driver driver = new Driver(Service.of(Users.class, Rules::new).inMemory());
+            driver.hasOutcomes = true;
+            return driver;
+        });
+    }
+
+    private ServiceClient<Users> clientOf(int count) {
+        return ServiceClient.of(Users.class, new KeyRouter(count), this::group);
+    }
+
+    private static void assertRefused(String reason, Executable call) {
+        CallFailedException failure = assertThrows(CallFailedException.class, call);
+        assertEquals(StateMachineException.Kind.REFUSED, failure.kind());
+        assertTrue(failure.getMessage().contains(reason), failure::getMessage);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 8})
+    void clientWithAnotherNumberIsRefusedAlsoByGroupsThatAreStillEmpty(int other) {
+        users.touch(1, ANN);
+        for (int i = 0; i < 20; i++) {
+            String name = "user" + i;
+            assertRefused(
+                    "has 4 groups, not " + other,
+                    () -> clientOf(other).blocking().touch(1, name));
+            assertRefused(
+                    "has 4 groups, not " + other,
+                    () -> clientOf(other).blocking().has(name));
+        }
+        IntStream.range(0, 20).forEach(i -> users.touch(1, "user" + i));
+    }
+
+    /** Release 0.6.0 has routed in the same way, but has not recorded the number. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 8})
+    void rowsOfAnEarlierReleaseShowTheNumber(int other) {
+        for (int i = 0; i < 100; i++) {
+            group(FOUR.groupOf("user" + i)).client(Users.class).touch(1, "user" + i);
+        }
+        assertRefused(
+                "has 4 groups, not " + other, () -> clientOf(other).blocking().touch(1, ANN));
+        assertTrue(users.has("user7"));
+    }
+
+    @Test
+    void queryDoesNotFixTheNumber() {
+        assertFalse(clientOf(3).blocking().has(ANN));
+        users.touch(1, ANN);
+        assertTrue(users.has(ANN));
+    }
+
+    @Test
+    void timerOfACallThatWasNotRoutedHasTheKeyOfThatCall() {
+        clientOf(4).assignGroups().join();
+        Driver own = group(FOUR.groupOf(ANN));
+        own.client(Users.class).newIdLater(ANN);
+        String timers = ((MemoryMachine) own.machine).dump();
+        assertTrue(timers.contains("\"$key\":\"ann\""), timers);
+    }
+
+    @Test
+    void markedKeyChoosesTheGroupAndIsCheckedForEveryClient() {
+        clientOf(4).assignGroups().join();
+        users.touch(1, ANN);
+        assertTrue(group(FOUR.groupOf(ANN)).client(Users.class).has(ANN));
+        assertRefused(
+                "belongs to group",
+                () -> group(FOUR.groupOf(ANN)).client(Users.class).touch(1, FOREIGN));
+        assertRefused("send the call through a GroupOutbox", () -> users.touchLater(ANN, FOREIGN));
+    }
+
+    @Test
+    void rowUnderTheKeyOfAnotherGroupIsRefusedUnlessTheCallerHasChosenTheGroup() {
+        assertRefused("the key of the table users", () -> users.copy(ANN, FOREIGN));
+        clientOf(4).forKey(ANN).blocking().copy(ANN, FOREIGN);
+    }
+
+    @Test
+    void uniqueIndexHoldsInAllGroupsUnlessItIsPerGroup() {
+        users.put(ANN, ANN, "boss");
+        assertRefused("the unique index users.byLogin", () -> users.put(FOREIGN, ANN, "other"));
+        users.put(FOREIGN, FOREIGN, "boss");
+    }
+
+    @Test
+    void idsLeadBackToTheirGroups() {
+        for (String name : List.of(ANN, ANN, FOREIGN, FOREIGN, ANN)) {
+            assertEquals(FOUR.groupOf(name), FOUR.groupOf(users.newId(name)));
+            UUID uuid = users.newUuid(name);
+            assertEquals(List.of(FOUR.groupOf(name), 4L), List.of(FOUR.groupOf(uuid), (long) uuid.version()));
+        }
+    }
+}
