@@ -19,21 +19,28 @@ final class TextMapMachine implements StateMachine {
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
         hash = 31 * (31 * hash + index) + Arrays.hashCode(command);
-        String[] words = new String(command, UTF_8).split(" ", -1);
+        String[] words = argumentOf(command).split(" ", -1);
         String previous = values.getOrDefault(words[1], "");
         if (words[0].equals("delete")) {
             values.remove(words[1]);
         } else if (words[0].equals("put") || words[3].equals(previous)) {
             values.put(words[1], words[2]);
         }
-        return previous.getBytes(UTF_8);
+        return replyOf(previous);
     }
 
     @Override
     public byte[] query(byte[] query) {
-        String key = new String(query, UTF_8);
-        return (key.endsWith("/digest") ? hash + " " + values.hashCode() : values.getOrDefault(key, ""))
-                .getBytes(UTF_8);
+        String key = argumentOf(query);
+        return replyOf(key.endsWith("/digest") ? hash + " " + values.hashCode() : values.getOrDefault(key, ""));
+    }
+
+    private static String argumentOf(byte[] request) {
+        return new String(request, UTF_8).split("\"", -1)[3];
+    }
+
+    private static byte[] replyOf(String value) {
+        return ("[0,\"+ok\",\"" + value + "\"]").getBytes(UTF_8);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.node.LocalCluster;
 import dev.seaworthy.cli.node.LoopbackPorts;
+import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.node.RaftHost;
@@ -60,8 +61,9 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
      * @param classPath where their classes are
      * @param electionTimeout the shortest silence after which a follower suspects its leader
      * @param hosts whether they are hosts of groups instead of members
+     * @param bank whether those run the {@link TortureBank}
      */
-    record NodeStart(String classPath, Duration electionTimeout, boolean hosts) {}
+    record NodeStart(String classPath, Duration electionTimeout, boolean hosts, boolean bank) {}
 
     /**
      * Makes its data; starts nothing.
@@ -119,8 +121,13 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
                                             node,
                                             addresses.peers().get(node))
                                     .toString(),
-                            addresses.clients().get(node).toString(),
-                            start.electionTimeout().toString());
+                            with(
+                                            network.clientRoutes(node),
+                                            node,
+                                            addresses.clients().get(node))
+                                    .toString(),
+                            start.electionTimeout().toString(),
+                            start.bank() ? folder.resolve(BankWorkload.RECEIPTS).toString() : "");
                 }
                 return List.of(
                         "--peer-routes",
@@ -226,6 +233,11 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
         } catch (IOException e) {
             throw new BadInputException("cannot make a file system: " + e.getMessage(), e);
         }
+    }
+
+    ConnectOptions connectOptions() {
+        return ConnectOptions.of(
+                clients().values().stream().map(HostPort::toString).toArray(String[]::new));
     }
 
     ProxyNetwork network() {

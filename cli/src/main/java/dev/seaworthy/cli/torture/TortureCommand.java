@@ -102,7 +102,7 @@ public final class TortureCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description = "What runs beside reads and writes: leases, watches, locks, users, members, voters, "
-                    + "compactions, appends; with --groups, moves; or none; default: all.")
+                    + "compactions, appends; with --groups, moves, bank; or none; default: all but bank.")
     private List<String> workloadNames = List.of();
 
     @Option(
@@ -238,7 +238,11 @@ public final class TortureCommand implements Callable<Integer> {
             classPath = classes + File.pathSeparator + classPath;
         }
         TortureCluster cluster = TortureCluster.create(
-                folder, nodes, tiny, new TortureCluster.NodeStart(classPath, electionTimeout, groups > 0));
+                folder,
+                nodes,
+                tiny,
+                new TortureCluster.NodeStart(
+                        classPath, electionTimeout, groups > 0, kinds.contains(WorkloadKind.BANK)));
         ShutdownHook hook = new ShutdownHook(() -> abandon(cluster, folder));
         ProgressLine line = new ProgressLine(spec.commandLine().getErr(), commandContext);
         try (cluster) {
@@ -249,8 +253,10 @@ public final class TortureCommand implements Callable<Integer> {
                 return TortureRun.Outcome.notStarted(List.of("there is no leader, although no fault is active"));
             }
             try (NemesisLog chronicle = new NemesisLog(folder.resolve("chronicle.txt"));
+                    BankWorkload bank = new BankWorkload(cluster.connectOptions(), groups, folder, schedule.seed());
                     WorkloadRunner workloads =
                             new WorkloadRunner(cluster.clients(), groups, cluster, kinds, chronicle::log)) {
+                workloads.setBank(bank::clients);
                 chronicle.log(
                         groups > 0 ? "creating " + NumberFormats.count(groups, "group") : "node " + leader + " leads");
                 return new TortureRun(schedule, cluster, cluster.network(), chronicle, clients)

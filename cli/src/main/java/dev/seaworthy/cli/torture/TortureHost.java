@@ -1,5 +1,8 @@
 package dev.seaworthy.cli.torture;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.seaworthy.cli.common.ExitCode;
@@ -12,16 +15,21 @@ import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
+import dev.seaworthy.sim.bank.Bank;
+import dev.seaworthy.typed.Relay;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
-/** The process of one host under torture: a {@link GroupServer} of {@link TextMapMachine}s. */
+/**
+ * The process of one host under torture: a {@link GroupServer} of {@link TextMapMachine}s, or of a {@link TortureBank}.
+ */
 public final class TortureHost {
     /** Few, so that restarts and moves go through snapshots. */
     private static final int SNAPSHOT_ENTRIES = 100;
@@ -37,7 +45,8 @@ public final class TortureHost {
     /**
      * Runs until the host or a replica halts, or the input ends.
      *
-     * @param arguments the data directory, the node id, the hosts, the client address, and the election timeout
+     * @param arguments the data directory, the node id, the hosts, their client addresses, the election timeout, and
+     *     the file for the receipts of the bank, which is empty without one
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger("dev.seaworthy")).setLevel(Level.INFO);
@@ -58,9 +67,8 @@ public final class TortureHost {
                 .nodeId(node)
                 .hosts(hosts)
                 .bindHost(own.host())
-                .clientAddress(arguments[3])
+                .clientAddresses(arguments[3])
                 .options(HostOptions.DEFAULT.withLimits(limits).withSnapshotEntries(SNAPSHOT_ENTRIES))
-                .stateMachines(group -> new TextMapMachine())
                 .listener(new HostListener() {
                     @Override
                     public void onGroupHalted(long groupId, NodeHalt halt) {
@@ -69,8 +77,20 @@ public final class TortureHost {
                 });
         try (Socket reserved = new Socket()) {
             reserved.bind(new InetSocketAddress(ADVERTISED_HOST, own.port()));
-            fail("the host", server.start().awaitHalt());
+            GroupServer host = arguments[5].isEmpty()
+                    ? server.stateMachines(_ -> new TextMapMachine()).start()
+                    : startBank(server, Path.of(arguments[5]));
+            fail("the host", host.awaitHalt());
         }
+    }
+
+    private static GroupServer startBank(GroupServerBuilder server, Path receipts) throws IOException {
+        GroupServer host =
+                server.durableStateMachines(_ -> TortureBank.SERVICE.onDisk()).start();
+        Relay relay = Relay.of(TortureBank.SERVICE)
+                .to(Bank.RECEIPTS, (_, id) -> Files.writeString(receipts, id + "\n", CREATE, APPEND));
+        host.addLeadershipListeners(relay.on(host.client()));
+        return host;
     }
 
     private static void fail(String subject, NodeHalt halt) {

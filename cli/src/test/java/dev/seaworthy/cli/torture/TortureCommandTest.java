@@ -49,7 +49,7 @@ class TortureCommandTest {
     @Test
     void noFileSystemStaysMounted() throws Exception {
         assumeTrue(DiskFullInjector.areAllowed(home), "this process may not mount");
-        TortureCluster.create(home, 1, true, new TortureCluster.NodeStart("", Duration.ofSeconds(1), false))
+        TortureCluster.create(home, 1, true, new TortureCluster.NodeStart("", Duration.ofSeconds(1), false, false))
                 .close();
         assertFalse(Files.readString(Path.of("/proc/self/mounts")).contains(home.toString()));
     }
@@ -96,6 +96,14 @@ class TortureCommandTest {
         }
         String chronicle = Files.readString(home.resolve("chronicle.txt"));
         assertTrue(chronicle.contains("over: ") && !chronicle.contains("minority"), chronicle);
+    }
+
+    @Test
+    void bankKeepsItsBooksWhileHostsAreKilledAndGroupsMove() {
+        String arguments = "torture --nodes 3 --groups 3 --clients 2 --time 12s --faults kill --seed 3"
+                + " --workloads bank,moves --election-timeout 1s --json";
+        JsonNode result = Shell.run(arguments.split(" ")).expect(ExitCode.CLEAN).json();
+        assertTrue(result.at("/workloads/bank").asLong() > 0, result::toString);
     }
 
     @Test
@@ -176,8 +184,8 @@ class TortureCommandTest {
     void invalidOptionsAreRefused() throws Exception {
         refused("there is no fault 'flood'", "--faults", "kill,flood");
         refused("there is no workload 'queues'; use any of leases, ", "--workloads", "locks,queues");
-        refused("the workload 'moves' needs --groups", "--workloads", "moves");
-        refused("--workloads must be moves or none", "--groups", "2", "--workloads", "locks");
+        refused("the workloads 'moves' and 'bank' need --groups", "--workloads", "moves");
+        refused("--workloads must be moves, bank or none", "--groups", "2", "--workloads", "locks");
         refused("--groups must be 0 to 100, not -1", "--groups", "-1");
         refused("--nodes must be 3 to 9, not 2", "--nodes", "2");
         refused("--clients must be 1 to 200, not 0", "--clients", "0");

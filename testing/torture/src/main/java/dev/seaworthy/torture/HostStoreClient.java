@@ -20,7 +20,8 @@ import java.util.concurrent.CompletionException;
  * The traffic's operations on groups. A key names its group, as in {@code g2/k1}.
  *
  * <p>A command is {@code put KEY VALUE}, {@code delete KEY} or {@code cas KEY VALUE EXPECTED}, and yields the previous
- * value. A query is a key. An absent value is empty. The key {@code digest} yields a hash of all commands and values.
+ * value. A query is a key. Both travel as calls of a typed service. An absent value is empty. The key {@code digest}
+ * yields a hash of all commands and values.
  *
  * @param writer knows all hosts, because they do not forward. It retries in a session, so a command that is executed
  *     twice shows in the history
@@ -38,11 +39,11 @@ record HostStoreClient(GroupClient writer, KvClient reader, List<HostPort> reade
     @Override
     public String get(String key) {
         if (readers.size() > 1) {
-            return await(writer.group(groupOf(key)).query(key.getBytes(UTF_8)));
+            return await(writer.group(groupOf(key)).query(requestOf("read", key)));
         }
         GroupQueryRequest query = GroupQueryRequest.newBuilder()
                 .setGroup(groupOf(key))
-                .setRequest(QueryRequest.newBuilder().setQuery(ByteString.copyFromUtf8(key)))
+                .setRequest(QueryRequest.newBuilder().setQuery(ByteString.copyFrom(requestOf("read", key))))
                 .build();
         GroupQueryResponse response =
                 CallFailedException.translate(() -> reader.askAt(readers.get(0), GroupsGrpc.getQueryMethod(), query));
@@ -66,8 +67,7 @@ record HostStoreClient(GroupClient writer, KvClient reader, List<HostPort> reade
     }
 
     private String execute(String... words) {
-        return await(
-                writer.group(groupOf(words[1])).execute(String.join(" ", words).getBytes(UTF_8)));
+        return await(writer.group(groupOf(words[1])).execute(requestOf("write", String.join(" ", words))));
     }
 
     private static String await(CompletableFuture<byte[]> result) {
@@ -81,8 +81,16 @@ record HostStoreClient(GroupClient writer, KvClient reader, List<HostPort> reade
         }
     }
 
+    private static byte[] requestOf(String method, String text) {
+        return ("[\"" + method + "\",[\"" + text + "\"]]").getBytes(UTF_8);
+    }
+
     private static String valueOf(byte[] result) {
-        return result.length == 0 ? null : new String(result, UTF_8);
+        String[] parts = new String(result, UTF_8).split("\"", -1);
+        if (!parts[1].equals("+ok")) {
+            throw new CallFailedException(new IllegalStateException(String.join("", parts)), false);
+        }
+        return parts[3].isEmpty() ? null : parts[3];
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Collects the oracles' violations, and counts what they have checked. Thread-safe. */
-final class ViolationCollector {
+public final class ViolationCollector {
     /** One bug usually causes many violations, of which the first ones explain it. */
     private static final int VIOLATIONS_MAX = 10;
 
@@ -22,14 +22,14 @@ final class ViolationCollector {
         kinds.forEach(kind -> counts.put(kind, 0L));
     }
 
-    synchronized void violation(String description) {
+    public synchronized void violation(String description) {
         if (violations.size() < VIOLATIONS_MAX && !violations.contains(description)) {
             violations.add(description);
             log.accept(description);
         }
     }
 
-    synchronized void count(WorkloadKind kind, long checked) {
+    public synchronized void count(WorkloadKind kind, long checked) {
         counts.computeIfPresent(kind, (selected, sum) -> sum + checked);
     }
 

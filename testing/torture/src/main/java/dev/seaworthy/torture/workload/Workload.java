@@ -4,7 +4,7 @@ import dev.seaworthy.service.KvClientException;
 import java.util.function.BooleanSupplier;
 
 /** One client of a workload. Used by one thread at a time. */
-interface Workload {
+public interface Workload {
     /**
      * Runs one scenario, which takes a few seconds at most.
      *

@@ -17,7 +17,8 @@ public enum WorkloadKind {
     VOTERS("changes of voters"),
     COMPACTIONS("compactions"),
     APPENDS("transactions on lists"),
-    MOVES("moves of groups");
+    MOVES("moves of groups"),
+    BANK("audits of the bank");
 
     private final String unit;
 
@@ -36,14 +37,15 @@ public enum WorkloadKind {
     }
 
     /**
-     * Parses {@code --workloads}: an empty list selects all that apply, and {@code none} selects none.
+     * Parses {@code --workloads}: an empty list selects all that apply but the bank, and {@code none} selects none.
      *
      * @throws IllegalArgumentException if a name is unknown, or does not apply to this kind of node
      */
     public static Set<WorkloadKind> named(List<String> words, boolean hosts) {
-        EnumSet<WorkloadKind> all = hosts ? EnumSet.of(MOVES) : EnumSet.complementOf(EnumSet.of(MOVES));
+        EnumSet<WorkloadKind> ofHosts = EnumSet.of(MOVES, BANK);
+        EnumSet<WorkloadKind> all = hosts ? ofHosts : EnumSet.complementOf(ofHosts);
         if (words.isEmpty()) {
-            return all;
+            return hosts ? EnumSet.of(MOVES) : all;
         }
         Set<WorkloadKind> kinds = EnumSet.noneOf(WorkloadKind.class);
         if (!words.equals(List.of("none"))) {
@@ -51,7 +53,9 @@ public enum WorkloadKind {
         }
         if (!all.containsAll(kinds)) {
             throw new IllegalArgumentException(
-                    hosts ? "with --groups, --workloads must be moves or none" : "the workload 'moves' needs --groups");
+                    hosts
+                            ? "with --groups, --workloads must be moves, bank or none"
+                            : "the workloads 'moves' and 'bank' need --groups");
         }
         return kinds;
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +50,7 @@ public final class WorkloadRunner implements AutoCloseable {
     /** Reserves the address of the learner, so that the nodes connect to no other program. */
     private final ServerSocket learnerSocket;
 
+    private Function<ViolationCollector, List<Workload>> bank;
     private volatile boolean stopping;
 
     /**
@@ -66,6 +68,11 @@ public final class WorkloadRunner implements AutoCloseable {
         findings = new ViolationCollector(kinds, log);
         writes = new WriteOracle(findings);
         learnerSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    }
+
+    /** Sets the source of the clients of {@link WorkloadKind#BANK}, of which the first one counts. */
+    public void setBank(Function<ViolationCollector, List<Workload>> source) {
+        bank = source;
     }
 
     /** The user that all other clients of the cluster need after {@link #prepare}; empty if they need none. */
@@ -135,6 +142,7 @@ public final class WorkloadRunner implements AutoCloseable {
                         .forEach(appends.clients()::add);
                 clients.addAll(appends.clients());
             }
+            case BANK -> clients.addAll(bank.apply(findings));
             case MOVES -> clients.add(moves(cluster));
             case MEMBERS, VOTERS -> {
                 String host = learnerSocket.getInetAddress().getHostAddress();
