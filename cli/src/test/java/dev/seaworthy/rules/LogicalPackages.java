@@ -9,7 +9,8 @@ import java.util.Set;
 
 /**
  * Assigns classes to packages for the rule against cycles. A released class cannot move, so one in the root of
- * {@code storage} counts for the package in which it belongs. Only the named facades are exempt.
+ * {@code storage}, or one that the simulator's own clients use, counts for the package in which it belongs. Only the
+ * named facades are exempt.
  */
 final class LogicalPackages implements SliceAssignment {
     private static final Set<String> FACADES = Set.of(
@@ -34,11 +35,15 @@ final class LogicalPackages implements SliceAssignment {
             "segment", List.of("SegmentStore", "SegmentDirectory"),
             "directory", List.of("DataReplacement"));
 
+    private static final Set<String> RELEASED_FOR_CLIENTS = Set.of("sim.testing.Turn", "sim.testing.Call");
+
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass type) {
         String name = type.getName().replace(Project.BASE + ".", "").replaceFirst("\\$.*", "");
         if (!type.getName().startsWith(Project.BASE) || FACADES.contains(name)) {
             return SliceIdentifier.ignore();
+        } else if (RELEASED_FOR_CLIENTS.contains(name)) {
+            return SliceIdentifier.of(Project.BASE + ".sim.client");
         }
         return SliceIdentifier.of(RELEASED_IN_STORAGE.entrySet().stream()
                 .filter(layer -> layer.getValue().contains(name.replace("storage.", "")))

@@ -2,7 +2,7 @@ package dev.seaworthy.sim.bank;
 
 import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.Subscription;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.shard.ShardedApplication;
 import dev.seaworthy.sim.testing.Turn;
 import dev.seaworthy.typed.CallFailedException;

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.campaign;
 
 import dev.seaworthy.sim.RunResult;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

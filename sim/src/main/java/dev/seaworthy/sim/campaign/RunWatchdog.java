@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.campaign;
 
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

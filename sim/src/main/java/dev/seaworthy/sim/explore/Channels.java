@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.explore;
 
 import dev.seaworthy.engine.core.Message;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.schedule.ClusterShape;
 import dev.seaworthy.sim.schedule.Move;
 import java.util.BitSet;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.explore;
 
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.schedule.Bounds;
 import dev.seaworthy.sim.schedule.ClusterSchedule;
 import dev.seaworthy.sim.schedule.Move;

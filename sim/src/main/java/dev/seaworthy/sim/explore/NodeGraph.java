@@ -5,7 +5,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.schedule.Reduction;
 import java.util.ArrayList;

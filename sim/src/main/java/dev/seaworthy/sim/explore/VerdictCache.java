@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.explore;
 
 import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**

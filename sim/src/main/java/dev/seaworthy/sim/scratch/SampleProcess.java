@@ -1,8 +1,8 @@
 package dev.seaworthy.sim.scratch;
 
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.event.Stacks;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.storage.Directories;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

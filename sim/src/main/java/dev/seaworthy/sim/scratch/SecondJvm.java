@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.scratch;
 
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.scratch.SampleProcess.Report;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.shard;
 
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.world.World;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

@@ -6,7 +6,7 @@ import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.retry.EventCursor;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.StoreReply;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.Operation;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;

@@ -2,13 +2,13 @@ package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.EndlessRunException;
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.scratch.ScratchMachine;
 import dev.seaworthy.sim.scratch.SecondJvm;

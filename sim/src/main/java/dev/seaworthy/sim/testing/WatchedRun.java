@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.testing;
 
-import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.campaign.RunWatchdog;
+import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;

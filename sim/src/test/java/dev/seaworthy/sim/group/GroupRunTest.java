@@ -28,6 +28,7 @@ import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.scenario.ShardScenarios;
 import dev.seaworthy.sim.scenario.StoreSpec;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.story.TracedRun;
@@ -39,6 +40,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class GroupRunTest {
     private static final long MILLIS = 1_000_000;
@@ -56,8 +59,26 @@ class GroupRunTest {
 
         assertEquals(List.of(), result.findings());
         assertEquals(List.of(), result.totals().probesNeverHit());
-        // There are 31 kinds of faults, and partitions are counted under two names.
-        assertEquals(Kind.values().length + 32, result.totals().faults().size());
+        // There are 31 kinds of faults, and partitions are counted under two names. Two steps are for shards.
+        assertEquals(Kind.values().length - 2 + 32, result.totals().faults().size());
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(names = {"SAVE_ALL", "RESTORE_ALL"})
+    void bankIsSavedAndRestored(Kind kind) {
+        String done = kind == Kind.SAVE_ALL ? "the operator saves all groups" : "group 1: restored";
+        // Other faults of a scenario can rule out its restore.
+        assertTrue(LongStream.rangeClosed(1, 20)
+                .mapToObj(ShardScenarios::ofBank)
+                .filter(it -> it.hosts().steps().stream().anyMatch(step -> step.kind() == kind))
+                .anyMatch(scenario -> {
+                    List<String> events = new ArrayList<>();
+                    RunResult result =
+                            new RaftSimulator().run(scenario, (_, event) -> events.add(String.valueOf(event.line())));
+                    assertEquals(Optional.empty(), result.violation());
+                    return events.stream().anyMatch(it -> it.contains(done));
+                }));
     }
 
     @Tag("slow")
