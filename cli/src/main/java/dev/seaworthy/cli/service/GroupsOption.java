@@ -25,7 +25,10 @@ final class GroupsOption {
         return count != null || options.coversAllGroups();
     }
 
-    /** Runs the body of such a command with group 1, after that has named or confirmed the number of groups. */
+    /**
+     * Runs the body of such a command with group 1, after that has named the number of groups, or has not contradicted
+     * it. A body that writes must {@linkplain RunningService#confirm record} the number first.
+     */
     int route(ServiceOptions options, ToIntBiFunction<RunningService, KeyRouter> body) {
         return options.runIn(OptionalLong.of(1), first -> {
             int known = first.groups();
@@ -35,7 +38,7 @@ final class GroupsOption {
             }
             KeyRouter router = new KeyRouter(count == null ? known : count);
             if (router.groups() != known) {
-                first.confirm(router);
+                first.check(router);
             }
             return body.applyAsInt(first, router);
         });

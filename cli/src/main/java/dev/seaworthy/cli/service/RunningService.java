@@ -75,9 +75,16 @@ final class RunningService implements ServiceReading {
         return ids;
     }
 
-    /** Records this number of groups in group 1, or fails if the service has another. */
+    /** Fails if the service has another number of groups. */
+    void check(KeyRouter router) {
+        var _ = ServiceFailure.await(new ShardedCaller(router, hosts::group).check());
+    }
+
+    /** The same, and records the number in this group 1, which cannot be undone. */
     void confirm(KeyRouter router) {
-        var _ = ServiceFailure.await(new ShardedCaller(router, hosts::group).confirm());
+        if (groups() != router.groups()) {
+            var _ = ServiceFailure.await(new ShardedCaller(router, hosts::group).confirm());
+        }
     }
 
     /** The same in all groups. */

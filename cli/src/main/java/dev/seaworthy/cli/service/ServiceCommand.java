@@ -88,11 +88,15 @@ public final class ServiceCommand implements Runnable {
             return options.run(call);
         }
         return groups.route(options, (first, router) -> {
-            Json resolved = first.query("$resolve", method, values);
-            if (!new Fields("the call", resolved).has("hasKey")) {
+            Fields resolved = new Fields("the call", first.query("$resolve", method, values));
+            Optional<String> ofCall = resolved.find("key", String.class);
+            if (!resolved.has("hasKey")) {
                 throw new BadInputException("group 1 runs release 0.6.0, which cannot route a call: name its --group");
+            } else if (ofCall.isEmpty() && !options.coversAllGroups()) {
+                throw new BadInputException(method + " has no key: name one --group, or call each with --all-groups");
+            } else if (!resolved.is("query")) {
+                first.confirm(router);
             }
-            Optional<String> ofCall = new Fields("the call", resolved).find("key", String.class);
             return ofCall.isPresent()
                     ? call.applyAsInt(first.inGroup(router.groupOf(ofCall.get())))
                     : options.inEach(
@@ -169,14 +173,17 @@ public final class ServiceCommand implements Runnable {
                     ? options.print(result)
                     : options.fail(ExitCode.FOUND, "the row does not exist");
         };
-        return !groups.routes(options)
-                ? options.run(correct)
-                : groups.route(
-                        options,
-                        (first, router) -> correct.applyAsInt(first.inGroup(new RowRouter(router, first.describe())
-                                .groupOf(request)
-                                .orElseThrow(() -> new BadInputException("the key neither is nor begins with a string,"
-                                        + " a whole number or a UUID: name its group with --group")))));
+        if (!groups.routes(options)) {
+            return options.run(correct);
+        }
+        return groups.route(options, (first, router) -> {
+            long groupId = new RowRouter(router, first.describe())
+                    .groupOf(request)
+                    .orElseThrow(() -> new BadInputException("the key neither is nor begins with a string, a whole"
+                            + " number or a UUID: name its group with --group"));
+            first.confirm(router);
+            return correct.applyAsInt(first.inGroup(groupId));
+        });
     }
 
     @Command(

@@ -135,6 +135,7 @@ final class ServiceImportCommand implements Callable<Integer> {
     }
 
     private int importInto(RunningService service, Optional<KeyRouter> router) {
+        router.filter(_ -> !onlyChecks).ifPresent(service::confirm);
         try {
             // With another number of groups, each group would get other lines of the same file.
             String id = idOfFile() + router.map(it -> "/" + it.groups()).orElse("");

@@ -293,6 +293,20 @@ class AllGroupsTest {
                 other.forKey("ann").subscribe(Bank.ORDERED, _ -> {}).end()::join);
     }
 
+    @Test
+    void commandThatOnlyReadsDoesNotRecordAMistypedNumber() throws Exception {
+        startHosts("old", 1);
+        client.shards(3).createAll(1).join();
+        Files.writeString(home.resolve("rows"), "");
+
+        run("service import ~/rows --check --groups 2 @").expect(0);
+        run("service call orders ann none --groups 2 @").expect(0);
+
+        run("service call deposit ann 7 --groups 3 @").expect(0);
+        assertTrue(
+                run("service call orders ann none --groups 2 @").expect(2).err().contains("has 3 groups, not 2"));
+    }
+
     /** A host announces a full disk in the same way. */
     @Test
     void hostThatIsAboutToStopGetsNoNewReplicas() throws Exception {

@@ -129,6 +129,14 @@ class ShardsTest {
     }
 
     @Test
+    void callWithoutAKeyGoesToEveryGroupOnlyOnRequest() {
+        stock.assignGroups().join();
+        assertTrue(run("call items --groups 5").expect(2).err().contains("--all-groups"));
+        assertEquals(
+                GROUPS, run("call items --all-groups").expect(0).out().lines().count());
+    }
+
+    @Test
     void anImportChecksAllGroupsFirstAndContinuesInEach() throws Exception {
         UUID order = UUID.fromString("123e4567-e89b-12d3-a456-426614174abc");
         List<String> lines = new ArrayList<>();
