@@ -8,8 +8,8 @@ import dev.seaworthy.sim.testing.Turn;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.ServiceClient;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** What the customers of the {@link Bank} do, and expect. */
@@ -86,7 +86,8 @@ public final class BankClients {
     /** A subscriber gets the event of an order once. */
     static void watch(ServiceClient<? extends Bank> client, Turn turn) {
         String account = fundedAccount(client.blocking(), turn);
-        List<Long> events = new ArrayList<>();
+        // On real hosts, the listener has another thread.
+        List<Long> events = new CopyOnWriteArrayList<>();
         try (Subscription subscription = client.forKey(account).subscribe(Bank.ORDERED, events::add)) {
             subscription.started().join();
             long id = client.blocking().pay(account, "watched " + turn.unique(), turn.oneOf(NAMES), 1);
