@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the groups of a typed service from receiving each other's messages, so that they can be saved or replaced one
- * after the other. Calls go on, and their messages wait. Not thread safe.
+ * Keeps the groups of a typed service from exchanging messages, so that they can be saved or replaced one after the
+ * other. Calls go on, and their messages wait. Not thread safe.
  */
 final class DeliveryHolds {
     /** For how long the groups wait for a backup that has died. */
