@@ -172,8 +172,8 @@ final class ExportCommand implements Callable<Integer> {
         PrintWriter err = options.client.err();
         try (ServiceFiles service =
                 new ServiceFiles(source, options.group(), scratch, new ByteProgress(err, parent.context))) {
-            int groups = RunningService.groupsIn(service.describe());
-            if (groups > 0 && !target.equals(file)) {
+            int groups = target.equals(file) ? 0 : RunningService.groupsIn(service.describe());
+            if (groups > 0) {
                 Files.writeString(target.resolveSibling(NUMBER), groups + "\n");
             }
             long lines = new ExportWriter(work, service, new ProgressLine(err, parent.context)).writeTo(target);

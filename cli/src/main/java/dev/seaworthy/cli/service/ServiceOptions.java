@@ -100,7 +100,7 @@ final class ServiceOptions {
     }
 
     /** @param groupId null for none */
-    static Json withGroup(Long groupId, Json json) {
+    private static Json withGroup(Long groupId, Json json) {
         if (groupId == null) {
             return json;
         }

@@ -19,13 +19,14 @@ record WallClockTimers(OpenTransaction tx) {
     private static final int STEP_TIMERS_MAX = 1_000;
 
     /** The ids of the timers that may still need a correction. */
-    static final TableFormat<Due, String> WAITING = new TableFormat<>(Table.of("#due", Due.class, String.class));
+    private static final TableFormat<Due, String> WAITING =
+            new TableFormat<>(Table.of("#due", Due.class, String.class));
 
     private static final ServiceMethod ADJUST =
             Contract.of(BackgroundTimers.class).methods().get(BackgroundTimers.ADJUST_TIMERS);
 
     /** @param digest that of the id, which may already have the maximum length of a key */
-    record Due(long epochMillis, long digest) {}
+    private record Due(long epochMillis, long digest) {}
 
     /** Adds a timer that has just been scheduled. */
     Void add(String timerId) {
