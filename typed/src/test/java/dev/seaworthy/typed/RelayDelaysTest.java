@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.typed.outbox.RelayScheduler;
+import dev.seaworthy.typed.outbox.RelayThreads;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a relay waits for. Its timers fire only when the test lets them. */
@@ -84,6 +88,20 @@ class RelayDelaysTest implements RelayScheduler {
 
         assertTrue(
                 warnings.getFirst().contains("the outbox audits of group 1 waits for its handler"), warnings::toString);
+    }
+
+    @Test
+    void handlersThatTakeAllThreadsOfTheirOutboxLeaveThoseOfAnother() {
+        RelayThreads threads = new RelayThreads();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        CompletableFuture<Boolean> delivered = new CompletableFuture<>();
+        try {
+            IntStream.range(0, 100).forEach(_ -> threads.runHandler("audits", released::join));
+            threads.runHandler("mails", () -> delivered.complete(true));
+            assertTrue(delivered.completeOnTimeout(false, 30, TimeUnit.SECONDS).join());
+        } finally {
+            released.complete(null);
+        }
     }
 
     @Override

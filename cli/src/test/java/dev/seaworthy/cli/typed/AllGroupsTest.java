@@ -97,9 +97,9 @@ class AllGroupsTest {
         return run(command).expect(0).out().lines().count();
     }
 
-    private List<String> violatedIn(String backup, List<Long> delivered) throws IOException {
+    private List<String> violatedIn(String backup) throws IOException {
         return new ServiceBackups(BackupFiles.verify(home.resolve(backup), BackupProgress.NONE), BackupProgress.NONE)
-                .readAll(states -> BankChecks.violatedIn(states, delivered));
+                .readAll(states -> BankChecks.violatedIn(states, null));
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
@@ -133,7 +133,7 @@ class AllGroupsTest {
         run("snapshot save ~/four --all-groups @").expect(0);
         pays.set(false);
         load.join();
-        assertEquals(List.of(), violatedIn("four", null));
+        assertEquals(List.of(), violatedIn("four"));
         stop();
 
         startHosts("new", 3);
@@ -150,7 +150,7 @@ class AllGroupsTest {
                 && !run("service scan holds --all-groups @").out().contains("\"id\":" + shortHold + "}"));
         assertEquals(40, lines("service scan holds --all-groups @"));
         run("snapshot save ~/sixteen --all-groups @").expect(0);
-        assertEquals(List.of(), violatedIn("sixteen", null));
+        assertEquals(List.of(), violatedIn("sixteen"));
         assertEquals(
                 40 * (10_000 - 50),
                 run("service scan accounts --all-groups @")
@@ -273,19 +273,21 @@ class AllGroupsTest {
         assertEquals(4, lines("service resume --all-groups @"));
         assertTrue(lines("service calls --all-groups @") > 40);
         run("service suspend --all-groups @").expect(0);
-        IntStream.range(1, 9).forEach(it -> pay(bank, it));
+        List<Long> orders = IntStream.range(1, 9).mapToObj(it -> pay(bank, it)).toList();
         run("service export ~/export --all-groups @").expect(0);
         stop();
+        assertEquals(List.of(), List.copyOf(receipts));
 
         startHosts("new", 1);
         client.shards(4).createAll(1).join();
         run("service import ~/export --all-groups @").expect(0);
         run("service import ~/export --all-groups @").expect(0);
         await(() -> lines("service scan archive --all-groups @") == 8);
+        await(() -> receipts.containsAll(orders));
         assertTrue(run("service timers --pending --all-groups @").out().contains("\"routedBy\":\"ann\""));
         client.deleteGroup(4).join();
         run("snapshot save ~/imported --all-groups @").expect(0);
-        assertEquals(List.of(), violatedIn("imported", null));
+        assertEquals(List.of(), violatedIn("imported"));
         ServiceClient<Bank.Next> other = ServiceClient.of(Bank.Next.class, client.shards(4));
         assertThrows(CallFailedException.class, () -> pay(other, 1));
         assertThrows(

@@ -3,7 +3,6 @@ package dev.seaworthy.cli.typed;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -276,7 +275,7 @@ class MovedServiceTest {
                 assertEquals(
                         old.state().rows().digest(), restored.state().rows().digest());
                 assertEquals(2, restored.state().version());
-                assertNotNull(restored.state().rows().get(State.SUSPENDED_KEY));
+                assertArrayEquals(new byte[] {'1'}, restored.state().rows().get(State.SUSPENDED_KEY));
             }
         }
     }
