@@ -12,7 +12,6 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,24 +19,15 @@ import org.junit.jupiter.api.Test;
 class DurableStoreRunTest {
     private static final Portfolio DURABLE = new Portfolio(0, Profile.DURABLE, Hazards.ALL);
 
-    /** A checkpoint is replaced during its transfer in only about one of 200 seeds. */
-    private static final long REPLACES_A_CHECKPOINT = 269;
+    private static final int SEEDS_MIN = 20;
 
-    /** A receiver stalls in few seeds. */
-    private static final long STALLS_A_RECEIVER = 29;
-    /** An installation waits for queries in few seeds. */
-    private static final long INSTALL_WAITS = 102;
-
-    /** A query expires in about one of 250 seeds. */
-    private static final long EXPIRES_A_QUERY = 64;
+    /** The rarest probes are hit by about one of 250 seeds, and which seeds those are changes with the code. */
+    private static final int SEEDS_MAX = 2_000;
 
     @Test
     void seedsAreCleanAndHitEveryProbe() {
         EnumSet<DurableProbe> missed = EnumSet.allOf(DurableProbe.class);
-        for (long seed : LongStream.concat(
-                        LongStream.rangeClosed(1, 20),
-                        LongStream.of(REPLACES_A_CHECKPOINT, STALLS_A_RECEIVER, INSTALL_WAITS, EXPIRES_A_QUERY))
-                .toArray()) {
+        for (long seed = 1; seed <= (missed.isEmpty() ? SEEDS_MIN : SEEDS_MAX); seed++) {
             RunResult result = ScenarioRun.run(ScenarioGenerator.generate(seed, DURABLE), null);
 
             assertEquals(Optional.empty(), result.violation(), "seed " + seed);
