@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group of a service that is divided by key keeps to its own keys. */
@@ -145,6 +146,35 @@ class OwnedKeysTest {
         assertRefused(
                 "has 4 groups, not " + other, () -> clientOf(other).blocking().touch(1, ANN));
         assertTrue(users.has("user7"));
+    }
+
+    /** The keys of one group have no pattern, and a few keys have too little. The unused groups show the number. */
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1, 100", "2, 6"})
+    void rowsOfAnEarlierReleaseAreNotSpreadOverFurtherGroups(int count, int rows) {
+        KeyRouter earlier = new KeyRouter(count);
+        List<String> names = IntStream.range(0, rows)
+                .mapToObj(it -> FOREIGN + "x".repeat(it))
+                .toList();
+        names.forEach(it -> group(earlier.groupOf(it)).client(Users.class).touch(1, it));
+        String reason = "has " + count + " groups, not 4";
+
+        assertRefused(reason, () -> users.has(ANN));
+        assertRefused(reason, () -> users.touch(1, ANN));
+        assertRefused(reason, () -> users.touch(1, FOREIGN));
+
+        clientOf(count).blocking().touch(1, ANN);
+        names.forEach(it -> assertTrue(clientOf(count).blocking().has(it)));
+    }
+
+    @Test
+    void foreignRowsInTheFirstGroupAreAcceptedOnceTheLastGroupHasHadACommand() {
+        IntStream.range(0, 100).forEach(it -> group(1).client(Users.class).touch(1, "user" + it));
+        assertRefused("send any command directly to group 4", () -> users.touch(1, ANN));
+
+        group(4).client(Users.class).newId(ANN);
+        users.touch(1, ANN);
+        assertTrue(users.has(ANN));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.seaworthy.spring;
 
 import dev.seaworthy.client.GroupClient;
-import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.Shards;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
@@ -120,19 +119,6 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         return host;
     }
 
-    /** The keys of a sole group do not show that it is one, so its number is recorded first. */
-    private static CompletableFuture<Boolean> confirm(Shards shards, boolean isSoleGroup) {
-        CompletableFuture<Boolean> isUndivided = isSoleGroup
-                ? ShardedCaller.isInUseUndivided(shards.group(1))
-                : CompletableFuture.completedFuture(false);
-        return isUndivided
-                .exceptionally(_ -> false)
-                .thenCompose(it -> it
-                        ? new ShardedCaller(new KeyRouter(1), shards::group).confirm()
-                        : CompletableFuture.completedFuture(false))
-                .thenCompose(_ -> new ShardedCaller(shards.router(), shards::group).confirm());
-    }
-
     /** Yields the reason if the service has another number of groups. No further group is created then. */
     private CompletableFuture<String> createGroups(GroupServer host, Service<?> service) {
         if (isDestroyed) {
@@ -140,11 +126,11 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         }
         Shards shards = host.client().shards(properties.groups());
         return host.client()
-                .groups(0, 2)
+                .groups(0, 1)
                 .thenCompose(
                         existing -> existing.isEmpty() || existing.getFirst().groupId() > 1
                                 ? CompletableFuture.completedFuture(false)
-                                : confirm(shards, existing.size() == 1))
+                                : new ShardedCaller(shards.router(), shards::group).confirm())
                 .thenCompose(_ -> shards.createAll(properties.replicasPerGroup()))
                 .thenCompose(_ -> ServiceClient.of(service.type(), shards).assignGroups())
                 .<String>thenApply(_ -> null)

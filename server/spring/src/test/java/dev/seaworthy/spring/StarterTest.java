@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -304,6 +305,40 @@ class StarterTest {
                         "--seaworthy.directory=" + data));
         String reason = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
         assertTrue(reason.contains("has 4 groups, not 8"), reason);
+    }
+
+    @Test
+    void soleGroupThatHasNotStoredItsNumberIsNotJoinedByEmptyOnes() throws Exception {
+        Service<Clinic> service = Service.of(Clinic.class, tx -> new Clinic.Rules(tx, new Clinic.Settings(2)));
+        try (GroupServer host = GroupServer.builder()
+                .directory(data)
+                .nodeId(1)
+                .hosts("1=127.0.0.1:0")
+                .clientAddress("127.0.0.1:0")
+                .stateMachines(_ -> service.inMemory())
+                .start()) {
+            Shards sole = host.client().shards(1);
+            sole.createAll(1).join();
+            Clinic unrouted = ServiceClient.of(Clinic.class, sole.group(1)).blocking();
+            List.of("Ada", "Bo", "Cy").forEach(unrouted::book);
+        }
+        IntFunction<ConfigurableApplicationContext> start = groups -> run(
+                List.of(ClinicApplication.class),
+                "--seaworthy.groups=" + groups,
+                "--seaworthy.node-id=1",
+                "--seaworthy.members=1=127.0.0.1:0",
+                "--seaworthy.client-address=127.0.0.1:0",
+                "--seaworthy.directory=" + data);
+
+        Throwable refusal = assertThrows(RuntimeException.class, () -> start.apply(4));
+        String reason = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+        assertTrue(reason.contains("has 1 groups, not 4"), reason);
+        try (var app = start.apply(1)) {
+            assertEquals(List.of(2L), app.getBean(Clinic.class).visitsOf("Bo"));
+            assertEquals(
+                    1,
+                    app.getBean(GroupServer.class).client().groups(0, 9).join().size());
+        }
     }
 
     private static ConfigurableApplicationContext run(List<Class<?>> sources, String... arguments) {

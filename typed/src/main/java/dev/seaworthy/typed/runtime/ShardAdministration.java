@@ -7,9 +7,19 @@ import dev.seaworthy.typed.Query;
  * number cannot claim the groups that are still empty.
  */
 public interface ShardAdministration {
-    /** Whether group 1 has this number of groups; false if it has none. Throws as {@link #$assign} would. */
+    /** What a group says to a number of groups that it does not refuse. */
+    enum Verdict {
+        /** The group has stored this number. */
+        STORED,
+        /** The group has stored no number, and its rows allow this one. */
+        POSSIBLE,
+        /** The group has rows of other groups' keys, and needs {@code lastUsed} to decide. */
+        UNDECIDED
+    }
+
+    /** Asks group 1 as {@link #$assign} would, but stores nothing. */
     @Query
-    boolean $hasGroups(int groups);
+    Verdict $hasGroups(int groups, int lastUsed);
 
     /** The number of groups; 0 if this group does not know it. */
     @Query
@@ -17,6 +27,8 @@ public interface ShardAdministration {
 
     /**
      * Gives this group its place; that of group 1 comes first. Throws a {@code RejectedException} if it has another.
+     *
+     * @param lastUsed the highest of the groups that has had a command, or 0 if the caller has not asked them
      */
-    void $assign(long groupId, int groups);
+    Verdict $assign(long groupId, int groups, int lastUsed);
 }

@@ -5,12 +5,14 @@ import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.RejectedException;
+import dev.seaworthy.typed.runtime.ShardAdministration.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
@@ -48,13 +50,6 @@ public final class ShardedCaller {
     /** Asks group 1 for the number of groups. Blocks, and returns 0 if no client has routed a command yet. */
     public static int groupsOf(StateMachineHandle first) {
         return ((ShardAdministration) ADMINISTRATION.proxy(Caller.of(ADMINISTRATION, first)::await)).$groups();
-    }
-
-    /** Whether a group has had commands, but is not divided by key. */
-    public static CompletableFuture<Boolean> isInUseUndivided(StateMachineHandle group) {
-        Caller caller = Caller.of(ADMINISTRATION, group);
-        return caller.send(new Invocation(ADMINISTRATION.methods().get("$groups"), List.of()))
-                .thenApply(groups -> groups.equals(0) && caller.position().get() > 0);
     }
 
     public KeyRouter router() {
@@ -109,14 +104,15 @@ public final class ShardedCaller {
         if (isConfirmed) {
             return CompletableFuture.completedFuture(true);
         }
-        return send(1, "$hasGroups", List.of(router.groups())).thenApply(result -> {
-            if (Boolean.TRUE.equals(result)) {
-                isConfirmed = true;
-            } else {
-                queries.onRefused();
-            }
-            return isConfirmed;
-        });
+        return ask(1, lastUsed -> invocation("$hasGroups", router.groups(), lastUsed))
+                .thenApply(verdict -> {
+                    if (verdict == Verdict.STORED) {
+                        isConfirmed = true;
+                    } else {
+                        queries.onRefused();
+                    }
+                    return isConfirmed;
+                });
     }
 
     /** Whether the next query names its route. While no number is stored, that would only cost it two more requests. */
@@ -137,22 +133,54 @@ public final class ShardedCaller {
     }
 
     private CompletableFuture<Boolean> assign(long groupId) {
-        return send(groupId, "$assign", List.of(groupId, router.groups())).thenApply(Objects::nonNull);
+        return ask(groupId, lastUsed -> invocation("$assign", groupId, router.groups(), lastUsed))
+                .thenApply(Objects::nonNull);
     }
 
-    /** Yields null if the group does not know the method, and true for a result of null. */
-    private CompletableFuture<Object> send(long groupId, String method, List<Object> arguments) {
-        Invocation call = new Invocation(ADMINISTRATION.methods().get(method), arguments);
-        return Caller.of(ADMINISTRATION, groups.apply(groupId)).send(call).handle((result, failure) -> {
+    /** Other groups are asked only if group 1 needs that, so that one which is down does not delay a new service. */
+    private CompletableFuture<Verdict> ask(long groupId, IntFunction<Invocation> call) {
+        return send(groupId, call.apply(0))
+                .thenCompose(verdict -> verdict == Verdict.UNDECIDED
+                        ? lastUsedUpTo(router.groups()).thenCompose(last -> send(groupId, call.apply(last)))
+                        : CompletableFuture.completedFuture(verdict));
+    }
+
+    /** A group that does not exist refuses, and one of release 0.6.0 refuses with its position. */
+    private CompletableFuture<Integer> lastUsedUpTo(int groupId) {
+        if (groupId == 1) {
+            return CompletableFuture.completedFuture(1);
+        }
+        Caller group = Caller.of(ADMINISTRATION, groups.apply(groupId));
+        return group.send(invocation("$groups"))
+                .handle((_, failure) -> {
+                    if (failure instanceof CallFailedException e && e.kind() != Kind.REFUSED) {
+                        throw notConfirmed(groupId, e);
+                    }
+                    return group.position().get() > 0;
+                })
+                .thenCompose(isUsed -> isUsed ? CompletableFuture.completedFuture(groupId) : lastUsedUpTo(groupId - 1));
+    }
+
+    /** Yields null if the group does not know the method. */
+    private CompletableFuture<Verdict> send(long groupId, Invocation call) {
+        return Caller.of(ADMINISTRATION, groups.apply(groupId)).send(call).handle((verdict, failure) -> {
             if (failure instanceof RejectedException) {
                 throw new CallFailedException(Kind.REFUSED, failure.getMessage(), null);
             } else if (failure instanceof CallFailedException e && (e.kind() != Kind.REFUSED || e.getCause() != null)) {
-                throw new CallFailedException(
-                        e.kind() == Kind.REFUSED ? Kind.REFUSED : Kind.UNAVAILABLE,
-                        "group " + groupId + " has not confirmed the number of groups: " + e.getMessage(),
-                        e);
+                throw notConfirmed(groupId, e);
             }
-            return failure == null ? Objects.requireNonNullElse(result, true) : null;
+            return (Verdict) verdict;
         });
+    }
+
+    private static CallFailedException notConfirmed(long groupId, CallFailedException cause) {
+        return new CallFailedException(
+                cause.kind() == Kind.REFUSED ? Kind.REFUSED : Kind.UNAVAILABLE,
+                "group " + groupId + " has not confirmed the number of groups: " + cause.getMessage(),
+                cause);
+    }
+
+    private static Invocation invocation(String method, Object... arguments) {
+        return new Invocation(ADMINISTRATION.methods().get(method), List.of(arguments));
     }
 }
