@@ -4,17 +4,22 @@ import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.storage.Directories;
 import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -71,12 +76,20 @@ final class BackupSeries implements Closeable {
     /**
      * Keeps the backup that was just saved, even if the clock was set back, and the newest of the others. Those that
      * lack groups are counted apart, and are kept only while they are newer than a complete one that is kept.
+     *
+     * @return the backups of other clusters, which are neither counted nor deleted. A cluster that has lost its disks
+     *     starts empty, under another id
      */
-    void prune(Path saved, int keep, Consumer<Path> onDeleted) throws IOException {
+    List<Path> prune(Path saved, int keep, Consumer<Path> onDeleted) throws IOException {
+        List<Path> foreign = new ArrayList<>();
+        long clusterId = clusterIdOf(saved).orElse(0);
         int incomplete = BackupFiles.isIncomplete(saved) ? 1 : 0;
         int complete = 1 - incomplete;
         for (Path backup : newestFirst("")) {
-            if (backup.equals(saved)
+            if (clusterIdOf(backup).orElse(clusterId) != clusterId) {
+                foreign.add(backup);
+                continue;
+            } else if (backup.equals(saved)
                     || complete < keep && (BackupFiles.isIncomplete(backup) ? ++incomplete : ++complete) <= keep) {
                 continue;
             }
@@ -84,6 +97,18 @@ final class BackupSeries implements Closeable {
             Directories.rename(backup, BackupFiles.partOf(backup));
             Directories.delete(BackupFiles.partOf(backup));
             onDeleted.accept(backup);
+        }
+        return foreign;
+    }
+
+    /** The backups of members and of groups both have it after their magic. Empty if the file ends before it. */
+    private static OptionalLong clusterIdOf(Path backup) throws IOException {
+        try (var in = new DataInputStream(
+                Files.newInputStream(Files.isDirectory(backup) ? backup.resolve("catalog") : backup))) {
+            in.skipNBytes(Long.BYTES);
+            return OptionalLong.of(in.readLong());
+        } catch (EOFException | NoSuchFileException incomplete) {
+            return OptionalLong.empty();
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,7 +84,12 @@ final class SnapshotRotateCommand implements Callable<Integer> {
 
     private void prune(BackupSeries series, Path backup) {
         try {
-            series.prune(backup, keep, this::printDeleted);
+            List<Path> foreign = series.prune(backup, keep, this::printDeleted);
+            if (!foreign.isEmpty()) {
+                options.err()
+                        .println("kept the backups of other clusters, up to " + foreign.getFirst()
+                                + ". If this cluster has lost its data, restore that backup; otherwise delete them");
+            }
         } catch (IOException e) {
             throw new BadInputException(backup + " is saved, but an older backup cannot be deleted: " + reason(e), e);
         }

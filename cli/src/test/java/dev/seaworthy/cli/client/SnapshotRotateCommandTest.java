@@ -56,6 +56,19 @@ class SnapshotRotateCommandTest {
     }
 
     @Test
+    void backupsOfAnotherClusterAreNeitherCountedNorDeleted() throws IOException {
+        byte[] foreign = intact();
+        foreign[Long.BYTES] ^= 1;
+        Files.write(directory.resolve(OLDEST), foreign);
+        Files.write(directory.resolve(OLD), intact());
+
+        Shell.Outcome outcome = rotate(intact(), "--keep=1", "--json").expect(0);
+
+        assertEquals(Set.of(OLDEST, savedName(outcome)), names());
+        assertTrue(outcome.err().contains("other clusters, up to " + directory.resolve(OLDEST)), outcome::err);
+    }
+
+    @Test
     void newBackupIsKeptAfterTheClockWasSetBack() throws IOException {
         create("seaworthy-29990101T000000.000Z");
         String saved = savedName(rotate(intact(), "--keep=1", "--json").expect(0));
