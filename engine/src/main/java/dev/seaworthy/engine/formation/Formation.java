@@ -30,12 +30,18 @@ import java.util.TreeSet;
  * second configuration of the same nodes can form only after every disk of the first is lost. This argument does not
  * depend on time, or on the order or age of messages.
  *
+ * <p>That argument does not cover members that were added later. They outlive the disks of the list, and keep calling
+ * its addresses. So a node listens for some time before it promises, and refuses to start if such a member calls.
+ *
  * <p>Rounds serve only progress: they keep a node from promising a disk that was lost long ago. A promise is never
  * withdrawn, because the peers that have seen it may have committed entries before they lost their disks.
  */
 public final class Formation {
     /** How long a round waits for answers. */
     public static final long ROUND_TIMEOUT_NANOS = 5_000_000_000L;
+
+    /** How long a node listens before it promises; more than the 2 s after which a running member calls again. */
+    public static final long LISTEN_NANOS = 2_500_000_000L;
 
     /** The pause between two rounds. */
     static final long ROUND_PAUSE_NANOS = 200_000_000L;
@@ -54,6 +60,7 @@ public final class Formation {
     private final MemberList list;
     private final Member self;
     private final boolean wasStored;
+    private final boolean listens;
     /** The outcomes of the current round. */
     private final Map<Long, PeerReply> replies = new TreeMap<>();
     /** The peers that are known to have made this node's promise. */
@@ -63,6 +70,7 @@ public final class Formation {
     private Phase phase = Phase.NEW;
     private long round;
     private long deadlineNanos;
+    private long listenUntilNanos;
     private FormationEffect.Report lastReport;
     private long lastReportNanos;
 
@@ -71,10 +79,12 @@ public final class Formation {
      *
      * @param stored what is on disk; empty if the disk is empty
      * @param random positive, and drawn anew for every process: the disk id of an empty disk, and the first round
+     * @param listens false if no member can know this node's address, or if the new cluster is meant to replace one
      * @throws IllegalArgumentException if the disk holds a promise for another member list or another node
      */
-    public Formation(MemberList list, Optional<FormationState> stored, long random) {
+    public Formation(MemberList list, Optional<FormationState> stored, long random, boolean listens) {
         this.list = list;
+        this.listens = listens;
         self = new Member(list.self(), stored.map(FormationState::diskId).orElse(random));
         wasStored = stored.isPresent();
         promise = stored.flatMap(FormationState::promise);
@@ -123,6 +133,14 @@ public final class Formation {
         return replies.size() == list.peers().size() ? endRound(nowNanos) : List.of();
     }
 
+    /** A running member has connected, and has asked for the member {@code called}. */
+    public List<FormationEffect> onCalled(long callerId, long clusterId, Member called) {
+        boolean isUndecided = promise.isEmpty() && (phase == Phase.QUERYING || phase == Phase.PAUSED);
+        return listens && isUndecided && called.nodeId() == self.nodeId() && !called.equals(self)
+                ? finish(new FormationEffect.Refuse(callerId, clusterId, true))
+                : List.of();
+    }
+
     /** Time has passed; does nothing before {@link #nextDeadlineNanos}. */
     public List<FormationEffect> onTick(long nowNanos) {
         if (nowNanos - deadlineNanos < 0) {
@@ -147,6 +165,7 @@ public final class Formation {
 
     private List<FormationEffect> publishAndQuery(long nowNanos) {
         long clusterId = promise.map(Promise::clusterId).orElse(Promise.NO_CLUSTER);
+        listenUntilNanos = nowNanos + (listens ? LISTEN_NANOS : 0);
         List<FormationEffect> effects = new ArrayList<>();
         effects.add(new FormationEffect.Publish(new Forming(self, list.digest(), clusterId)));
         effects.addAll(startRound(nowNanos));
@@ -181,6 +200,11 @@ public final class Formation {
                 .filter(it -> it.kind() == Kind.CONFLICT || !confirmed.contains(it.nodeId()))
                 .toList();
         if (promise.isEmpty() && observed.isPresent() && obstacles.isEmpty()) {
+            if (nowNanos - listenUntilNanos < 0) {
+                phase = Phase.PAUSED;
+                deadlineNanos = listenUntilNanos;
+                return List.of();
+            }
             promise = observed;
             return persist();
         }

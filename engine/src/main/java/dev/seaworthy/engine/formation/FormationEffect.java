@@ -25,7 +25,8 @@ public sealed interface FormationEffect {
     record Form(Member self, Promise promise) implements FormationEffect {}
 
     /**
-     * The last effect: a peer runs in a cluster that did not begin with this disk, so this node must not start.
+     * The last effect: a peer or a caller runs in a cluster that did not begin with this disk, so this node must not
+     * start.
      *
      * @param discardState whether to delete the state on disk, which is allowed only if it holds no promise
      */

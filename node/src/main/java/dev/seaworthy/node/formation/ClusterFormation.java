@@ -5,8 +5,8 @@ import dev.seaworthy.engine.formation.Formation;
 import dev.seaworthy.engine.formation.FormationEffect;
 import dev.seaworthy.engine.formation.FounderIds;
 import dev.seaworthy.engine.formation.Obstacle;
-import dev.seaworthy.engine.formation.PeerReply;
 import dev.seaworthy.node.transport.FormationTransport;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.FormationDirectory;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,20 +36,23 @@ public final class ClusterFormation {
         void format(Path directory, StoreIdentity identity, Configuration initial);
     }
 
-    private record Reply(FormationEffect.Query query, PeerReply reply) {}
-
     private final FormationOptions options;
     private final FormationDirectory directory;
     private final FormationTransport transport;
     private final Formation formation;
-    private final BlockingQueue<Reply> replies = new ArrayBlockingQueue<>(REPLIES_MAX);
+    /** Replies and calls, as functions of the time. */
+    private final BlockingQueue<LongFunction<List<FormationEffect>>> events = new ArrayBlockingQueue<>(REPLIES_MAX);
+
+    /** The address of the member whose call has ended the formation; otherwise null. */
+    private HostPort caller;
 
     private ClusterFormation(FormationOptions options, FormationDirectory directory, FormationTransport transport) {
         this.options = options;
         this.directory = directory;
         this.transport = transport;
         long diskId = FounderIds.draw(System.currentTimeMillis(), new SecureRandom().nextLong());
-        formation = new Formation(options.members(), directory.read(), diskId);
+        formation = new Formation(options.members(), directory.read(), diskId, options.listens());
+        transport.onCall(call -> events.offer(_ -> onCall(call)));
     }
 
     /**
@@ -98,11 +102,24 @@ public final class ClusterFormation {
     }
 
     private List<FormationEffect> awaitEvent() throws InterruptedException {
-        Reply next = replies.poll(formation.nextDeadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        var next = events.poll(formation.nextDeadlineNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
         long now = System.nanoTime();
-        return next == null
-                ? formation.onTick(now)
-                : formation.onReply(now, next.query().nodeId(), next.query().round(), next.reply());
+        return next == null ? formation.onTick(now) : next.apply(now);
+    }
+
+    private List<FormationEffect> onCall(FormationTransport.Call call) {
+        List<FormationEffect> effects = formation.onCalled(call.callerId(), call.clusterId(), call.called());
+        if (!effects.isEmpty()) {
+            caller = call.address();
+            LOG.error(
+                    "node {}: forming no new cluster, because node {} of cluster {} at {} expects this node's lost"
+                            + " data. Replace this member, or stop all members of that cluster",
+                    call.called().nodeId(),
+                    call.callerId(),
+                    call.clusterId(),
+                    caller);
+        }
+        return effects;
     }
 
     // The future never fails, and the round has its own timeout.
@@ -110,7 +127,7 @@ public final class ClusterFormation {
     private void send(FormationEffect.Query query) {
         transport
                 .query(query.nodeId(), options.routes().get(query.nodeId()))
-                .thenAccept(reply -> replies.offer(new Reply(query, reply)));
+                .thenAccept(reply -> events.offer(now -> formation.onReply(now, query.nodeId(), query.round(), reply)));
     }
 
     private void log(FormationEffect.Report report) {
@@ -136,8 +153,9 @@ public final class ClusterFormation {
         if (refuse.discardState()) {
             directory.discard();
         }
-        return new ClusterExistsException(options.data() + " holds no data, but " + describe(refuse.nodeId())
-                + " already runs in cluster " + refuse.clusterId() + ", which did not begin with this disk");
+        String member = caller == null ? describe(refuse.nodeId()) : "the member at " + caller + ", which calls it,";
+        return new ClusterExistsException(options.data() + " holds no data, but " + member + " already runs in cluster "
+                + refuse.clusterId() + ", which did not begin with this disk");
     }
 
     private StoreIdentity form(FormationEffect.Form form, Formatter formatter) {

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param tls the certificates for connections between members; plaintext if empty
  * @param plaintextAnywhere whether plaintext may leave the loopback interface
  * @param port further settings of the port for members
+ * @param listens whether to listen for the members of an existing cluster before forming a new one
  */
 public record FormationOptions(
         Path data,
@@ -27,7 +28,20 @@ public record FormationOptions(
         Map<Long, HostPort> routes,
         Optional<TlsFiles> tls,
         boolean plaintextAnywhere,
-        PeerPortOptions port) {
+        PeerPortOptions port,
+        boolean listens) {
+    /** Listens, unless the operating system chooses the port, which no other member can then know. */
+    public FormationOptions(
+            Path data,
+            MemberList members,
+            HostPort listen,
+            Map<Long, HostPort> routes,
+            Optional<TlsFiles> tls,
+            boolean plaintextAnywhere,
+            PeerPortOptions port) {
+        this(data, members, listen, routes, tls, plaintextAnywhere, port, listen.port() != 0);
+    }
+
     /** With the default settings of the port. */
     public FormationOptions(
             Path data,
@@ -45,6 +59,11 @@ public record FormationOptions(
         if (!routes.keySet().containsAll(members.peers())) {
             throw new IllegalArgumentException("each of the nodes " + members.peers() + " needs an address");
         }
+    }
+
+    /** For a node at a new address, or one that is meant to replace an existing cluster. */
+    public FormationOptions withoutListening() {
+        return new FormationOptions(data, members, listen, routes, tls, plaintextAnywhere, port, false);
     }
 
     /** Opens the peer port. Throws as the constructor of the transport does. */

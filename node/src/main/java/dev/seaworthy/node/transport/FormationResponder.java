@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -20,13 +21,19 @@ import java.util.function.Supplier;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class FormationResponder extends ByteToMessageDecoder {
     private final Supplier<PeerReply.Forming> published;
+    private final Consumer<Hello> calls;
     private final boolean encrypted;
     private final Complaints complaints;
     private boolean ended;
 
-    /** @param published gives null until there is a durable state */
-    FormationResponder(Supplier<PeerReply.Forming> published, boolean encrypted, Complaints complaints) {
+    /**
+     * @param published gives null until there is a durable state
+     * @param calls gets the hellos of running members
+     */
+    FormationResponder(
+            Supplier<PeerReply.Forming> published, Consumer<Hello> calls, boolean encrypted, Complaints complaints) {
         this.published = published;
+        this.calls = calls;
         this.encrypted = encrypted;
         this.complaints = complaints;
     }
@@ -57,6 +64,8 @@ final class FormationResponder extends ByteToMessageDecoder {
         ByteBuf answer = new Answer(Handshake.VERSION, HelloReply.FORMING, self).encode();
         if (hello.version() == Handshake.FORMATION_QUERY) {
             answer.writeLong(state.listDigest());
+        } else if (hello.version() == Handshake.VERSION) {
+            calls.accept(hello);
         }
         ctx.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
     }

@@ -1,5 +1,6 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.formation.Formation;
 import dev.seaworthy.engine.formation.PeerReply;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,14 @@ public final class FormationTransport implements AutoCloseable {
     private final Set<Channel> callers = new LinkedHashSet<>();
 
     private volatile PeerReply.Forming published;
+    private volatile Consumer<Call> calls = _ -> {};
+
+    /**
+     * A running member has asked for another one at this port.
+     *
+     * @param address that of the caller; null if it has not named one
+     */
+    public record Call(long callerId, long clusterId, HostPort address, Member called) {}
 
     /**
      * Starts to listen.
@@ -85,6 +95,11 @@ public final class FormationTransport implements AutoCloseable {
         published = reply;
     }
 
+    /** Passes the calls of running members to a listener, which must not block. */
+    public void onCall(Consumer<Call> listener) {
+        calls = listener;
+    }
+
     /** Queries a peer at all addresses of its host. The result is the first answer, or else the last failure. */
     public CompletableFuture<PeerReply> query(long peerId, HostPort address) {
         return queries.send(new FormationQuery(nodeId, peerId), address);
@@ -112,6 +127,10 @@ public final class FormationTransport implements AutoCloseable {
         if (tls != null) {
             channel.pipeline().addLast(tls.server(channel.alloc()));
         }
-        channel.pipeline().addLast(new FormationResponder(() -> published, tls != null, complaints));
+        channel.pipeline().addLast(new FormationResponder(() -> published, this::onHello, tls != null, complaints));
+    }
+
+    private void onHello(Handshake.Hello hello) {
+        calls.accept(new Call(hello.from().member().nodeId(), hello.from().clusterId(), hello.address(), hello.to()));
     }
 }

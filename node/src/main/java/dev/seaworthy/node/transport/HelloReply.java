@@ -25,6 +25,10 @@ enum HelloReply {
             13,
             "it cannot change the members now: it reaches no leader or, as a host of many groups, waits for"
                     + " 'seaworthy host add'"),
+    RUNS_TWICE(
+            14,
+            "the caller's member is still connected from another address, so one of the two runs on a copy of the"
+                    + " data directory. Stop the copy; to get a second cluster, restore a backup"),
     UNKNOWN(255, "for a reason that this release does not know");
 
     private final int code;

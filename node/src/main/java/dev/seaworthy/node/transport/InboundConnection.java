@@ -53,6 +53,8 @@ final class InboundConnection extends ByteToMessageDecoder {
     private boolean ended;
     private boolean joining;
     private boolean paused;
+    private boolean hasRival;
+    private long rivalSinceNanos;
     private int takenOver;
     private long takenOverSinceNanos;
     private long lastReadNanos = System.nanoTime();
@@ -89,12 +91,24 @@ final class InboundConnection extends ByteToMessageDecoder {
         return takenOver;
     }
 
+    /** Notes that another process claims to be the peer. Returns whether the peer was heard since an earlier claim. */
+    boolean onRival() {
+        boolean isAlive = hasRival && lastReadNanos - rivalSinceNanos > 0;
+        hasRival = true;
+        rivalSinceNanos = System.nanoTime();
+        return isAlive;
+    }
+
     /**
      * The address on which the peer says it listens, or null. A peer that listens at all addresses of its machine is
      * reached at the one from which it has called.
      */
     HostPort address() {
-        HostPort advertised = accepted.address();
+        return addressIn(accepted);
+    }
+
+    private HostPort addressIn(Hello hello) {
+        HostPort advertised = hello.address();
         InetAddress literal =
                 advertised == null ? null : NetUtil.createInetAddressFromIpAddressString(advertised.host());
         return literal != null && literal.isAnyLocalAddress() && remote instanceof InetSocketAddress peerName
@@ -249,10 +263,11 @@ final class InboundConnection extends ByteToMessageDecoder {
         } else if (!transportContext.isCompatible(hello.from().capabilities())) {
             return HelloReply.OLDER_RELEASE;
         }
-        return InitialMembersDigest.differ(
-                        hello.founders(), transportContext.founding().digest())
-                ? HelloReply.OTHER_FOUNDERS
-                : HelloReply.WELCOME;
+        if (InitialMembersDigest.differ(
+                hello.founders(), transportContext.founding().digest())) {
+            return HelloReply.OTHER_FOUNDERS;
+        }
+        return inbounds.isRival(from, remote, addressIn(hello)) ? HelloReply.RUNS_TWICE : HelloReply.WELCOME;
     }
 
     private void splitFrame(ByteBuf in) {

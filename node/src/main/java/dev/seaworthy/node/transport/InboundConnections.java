@@ -2,6 +2,7 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.InitialMembersDigest;
+import java.net.SocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,8 @@ import java.util.function.Consumer;
 
 /**
  * Incoming connections. Their number is bounded: if too many have not completed the handshake, the oldest of these are
- * closed, so that a peer that shakes hands promptly gets in. Each member has one connection, the newest.
+ * closed, so that a peer that shakes hands promptly gets in. Each member has one connection: the newest, unless that
+ * names another address.
  *
  * <p>Modified only by the transport's thread.
  */
@@ -61,25 +63,43 @@ final class InboundConnections {
     }
 
     /**
+     * Whether a caller must be refused, because its member is connected from a process with another address. After a
+     * move, that connection has ended, or does so within the idle timeout.
+     */
+    boolean isRival(Member member, SocketAddress remote, HostPort address) {
+        InboundConnection open = known.get(member);
+        if (open == null || address == null || open.address() == null || address.equals(open.address())) {
+            return false;
+        } else if (open.onRival()) {
+            reportClone(open, remote, address);
+        }
+        return true;
+    }
+
+    /**
      * A single replacement means that the member's network was interrupted; repeated ones mean that another process
      * uses the same identity.
      */
     private void onReplaced(InboundConnection before, InboundConnection now) {
         if (now.takeOver(before) >= RIVALRY_TIMES) {
-            transportContext.founding().onClone(now.peer());
-            transportContext
-                    .complaints()
-                    .say(
-                            "two of " + now.peer(),
-                            transportContext.name() + ": " + TransportContext.name(now.peer())
-                                    + " connects again and again while it is"
-                                    + " connected, now from " + now.remote() + " (listening at " + now.address()
-                                    + "), before from " + before.remote() + " (listening at " + before.address()
-                                    + "): probably two processes run as this member, one of them on a copy of the"
-                                    + " other's data directory. Both may vote, and what is committed can be lost: stop"
-                                    + " the one that runs on the copy and delete the copy; a new node needs a data"
-                                    + " directory of its own");
+            reportClone(before, now.remote(), now.address());
         }
+    }
+
+    private void reportClone(InboundConnection before, SocketAddress remote, HostPort address) {
+        transportContext.founding().onClone(before.peer());
+        transportContext
+                .complaints()
+                .say(
+                        "two of " + before.peer(),
+                        transportContext.name() + ": " + TransportContext.name(before.peer())
+                                + " connects again and again while it is connected, now from " + remote
+                                + " (listening at " + address + "), before from " + before.remote()
+                                + " (listening at " + before.address()
+                                + "): probably two processes run as this member, one of them on a copy of the"
+                                + " other's data directory. If both vote, what is committed can be lost: stop"
+                                + " the one that runs on the copy and delete the copy; a new node needs a data"
+                                + " directory of its own");
     }
 
     void onClosed(InboundConnection connection) {

@@ -233,6 +233,12 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     @Override
     public void stayConnected(Collection<Member> members) {
         List<Member> wanted = List.copyOf(members);
+        if (transportContext.security() != null && !wanted.isEmpty()) {
+            transportContext
+                    .security()
+                    .members()
+                    .onPeers(wanted.stream().map(Member::nodeId).toList());
+        }
         transportContext.onLoop(() -> {
             discovers = false;
             if (!closed) {

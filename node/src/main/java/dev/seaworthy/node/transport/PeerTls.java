@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +27,15 @@ import org.slf4j.LoggerFactory;
  * TLS 1.3 between members, with certificates of the same authorities on both sides. When the files change, new
  * connections use the new certificates; see {@link ReloadedTls}. Thread-safe.
  */
-record PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshakes, boolean optional) {
+record PeerTls(
+        TlsFiles files,
+        ReloadedTls<Contexts> contexts,
+        Executor handshakes,
+        boolean optional,
+        MemberCertificates members) {
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
 
-    private record Contexts(SslContext client, SslContext server) {}
+    private record Contexts(SslContext client, SslContext server, boolean namesNode) {}
 
     /**
      * Loads the certificates.
@@ -40,7 +46,7 @@ record PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshak
      */
     static PeerTls load(TlsFiles files, PeerPortOptions port, Executor handshakes) throws IOException {
         ReloadedTls<Contexts> contexts = ReloadedTls.load(files, parts -> contexts(files, parts, port.allowedNames()));
-        return new PeerTls(files, contexts, handshakes, port.tlsOptional());
+        return new PeerTls(files, contexts, handshakes, port.tlsOptional(), new MemberCertificates(files));
     }
 
     /** See {@link PeerPortOptions#tlsOptional}. */
@@ -86,7 +92,12 @@ record PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshak
     /** Whether the peer's certificate allows it to be this node. */
     boolean mayBe(long nodeId, SSLSession session) {
         try {
-            return NodeNames.allow(session.getPeerCertificates()[0], nodeId, files.requireNodeName());
+            X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
+            if (NodeNames.allow(certificate, nodeId, true)) {
+                members.onNamed(nodeId);
+                return true;
+            }
+            return NodeNames.allow(certificate, nodeId, needsName(certificate, nodeId));
         } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
             LOG.warn("a certificate's names cannot be read: {}", e.toString());
             return false;
@@ -96,15 +107,22 @@ record PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshak
     /** {@link NodeNames#allowed} for the peer's certificate. */
     Optional<List<Long>> allowedNodes(SSLSession session) {
         try {
-            return NodeNames.allowed(session.getPeerCertificates()[0], files.requireNodeName());
+            X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
+            return NodeNames.allowed(certificate, needsName(certificate, 0));
         } catch (SSLPeerUnverifiedException | CertificateParsingException unreadable) {
             return Optional.empty();
         }
     }
 
+    private boolean needsName(X509Certificate certificate, long nodeId) throws CertificateParsingException {
+        return members.needsName(certificate, nodeId, contexts.latest().namesNode());
+    }
+
     private static Contexts contexts(TlsFiles files, TlsParts parts, AllowedNames names) throws IOException {
         TrustManager trust;
+        boolean namesNode;
         try {
+            namesNode = NodeNames.allowed(parts.chain().getFirst(), true).isPresent();
             trust = HostNameTrustManager.trusting(parts.authorities(), names);
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot use the authorities in " + files.authorities() + ": " + e.getMessage(), e);
@@ -122,6 +140,6 @@ record PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshak
                 .trustManager(trust)
                 .clientAuth(ClientAuth.REQUIRE)
                 .build();
-        return new Contexts(client, server);
+        return new Contexts(client, server, namesNode);
     }
 }

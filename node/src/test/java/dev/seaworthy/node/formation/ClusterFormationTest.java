@@ -12,6 +12,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.node.Await;
 import dev.seaworthy.node.transport.Certificates;
@@ -118,6 +119,24 @@ class ClusterFormationTest {
                 .anyMatch(line -> line.startsWith("node " + node + ":")
                         && line.contains("waiting for the member at " + addresses.get(peer))
                         && line.contains(reason)));
+    }
+
+    @Test
+    void soleFounderDoesNotFormASecondClusterWhileALaterMemberCallsIt() throws Exception {
+        NettyTransport survivor = new NettyTransport(
+                new Identity(42, new Member(2, 200), Capabilities.NONE),
+                addresses.remove(2L),
+                TransportSecurity.LOOPBACK,
+                TransportOptions.DEFAULT,
+                frame -> true);
+        running.add(survivor);
+        survivor.addresses(addresses);
+        survivor.stayConnected(List.of(new Member(1, 100)));
+
+        Throwable refusal =
+                assertThrows(ExecutionException.class, start(1, "", null)::get).getCause();
+        assertTrue(refusal.getMessage().contains("which calls it, already runs in cluster 42"), refusal::getMessage);
+        assertTrue(Directories.isEmpty(data(1)));
     }
 
     @Test

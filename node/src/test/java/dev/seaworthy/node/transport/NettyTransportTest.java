@@ -272,6 +272,23 @@ class NettyTransportTest {
     }
 
     @Test
+    void memberAtAnotherAddressIsRefusedUntilItHasLeftTheOldOne() throws Exception {
+        NettyTransport two = listening(TWO);
+        NettyTransport original = listening(ONE);
+        NettyTransport copy = listening(ONE);
+        for (NettyTransport each : List.of(original, copy)) {
+            each.addresses(Map.of(2L, two.listening()));
+            each.stayConnected(List.of(TWO));
+            Await.until(() -> two.status().accepted() > 0);
+        }
+        Await.until(() -> two.status().refused() > 0);
+        assertEquals(1, two.status().accepted());
+
+        original.close();
+        Await.until(() -> copy.status().connected() == 1);
+    }
+
+    @Test
     void singleReplacementOfAConnectionIsNotLogged() throws Exception {
         try (LogCapture said = new LogCapture()) {
             NettyTransport two = listening(TWO);

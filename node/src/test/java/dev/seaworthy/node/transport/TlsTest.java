@@ -63,6 +63,7 @@ class TlsTest {
 
     private static TlsFiles any;
     private static TlsFiles named;
+    private static TlsFiles namedTwo;
     private static TlsFiles strange;
 
     @TempDir
@@ -76,6 +77,7 @@ class TlsTest {
         Certificates authority = new Certificates(made.resolve("ours"));
         any = authority.certificate("any", "");
         named = authority.certificate("named", "uri:seaworthy:node:1");
+        namedTwo = authority.certificate("two", "uri:seaworthy:node:2");
         strange = new Certificates(made.resolve("theirs")).certificate("strange", "");
     }
 
@@ -117,6 +119,28 @@ class TlsTest {
         NettyTransport two = transport(TWO, TransportSecurity.tls(any));
         calling(ONE, TransportSecurity.tls(named), two);
         assertEquals(7, FrameCodec.decode(arrived.take()).message().term());
+    }
+
+    @Test
+    void certificateOfAClientCannotActAsAMember() throws Exception {
+        Certificates authority = new Certificates(home);
+        NettyTransport two = transport(TWO, TransportSecurity.tls(authority.certificate("member", "")));
+        awaitTrouble(calling(ONE, TransportSecurity.tls(authority.certificateWithCommonName("client")), two));
+        assertEquals(0, two.status().accepted());
+    }
+
+    @Test
+    void namesAreRequiredOnceAllMembersHaveShownOne() throws Exception {
+        NettyTransport two = transport(TWO, TransportSecurity.tls(namedTwo));
+        two.stayConnected(List.of(ONE));
+        try (NettyTransport unnamed = calling(new Member(8, 800), TransportSecurity.tls(any), two)) {
+            Await.until(() -> unnamed.status().connected() == 1);
+        }
+        calling(ONE, TransportSecurity.tls(named), two).stayConnected(List.of(TWO));
+        Await.until(() -> two.status().accepted() == 2);
+
+        awaitTrouble(calling(new Member(9, 900), TransportSecurity.tls(any), two));
+        assertEquals(2, two.status().accepted());
     }
 
     @ParameterizedTest

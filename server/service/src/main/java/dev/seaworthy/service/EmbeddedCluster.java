@@ -52,6 +52,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                 .nodeId(nodeId)
                 .members(nodes.peers)
                 .clientAddress(nodes.clients.get(nodeId).toString());
+        builder.settings.hasNewPorts = true;
         configure.accept(nodeId, builder);
         return builder;
     }

@@ -39,6 +39,7 @@ public final class EmbeddedGroupCluster implements AutoCloseable {
                 .nodeId(nodeId)
                 .hosts(nodes.peers)
                 .clientAddresses(nodes.clients);
+        builder.settings.hasNewPorts = true;
         configure.accept(nodeId, builder);
         return builder;
     }

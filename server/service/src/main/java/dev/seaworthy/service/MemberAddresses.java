@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A member that has moved may have changed its address only in configuration files. So a member that does not answer
  * is also looked for where this node's file says. And if the file gives this node itself another address than in the
- * previous run, the node has {@link #hasMoved}, and its record is to be changed.
+ * previous run, the node has {@link #hasMoved}, and its record is to be changed. Such a node
+ * {@linkplain AddressFile#abandoned gives up} the stored addresses that its file contradicts.
  *
  * <p>Thread-safe.
  */
@@ -37,6 +38,7 @@ final class MemberAddresses {
     private final Executor disk;
     private final AddressFile file;
     private final TreeMap<Long, HostPort> before;
+    private final Map<Long, HostPort> abandoned;
     /** The address in the configuration file that the other members know this node by; null if it has none there. */
     private HostPort announced;
 
@@ -53,6 +55,7 @@ final class MemberAddresses {
         this.tuning = tuning;
         file = new AddressFile(options.data());
         before = file.read();
+        abandoned = file.abandoned(self, options.peers());
         announced = before.getOrDefault(self, options.peers().get(self));
         peerAddresses().forEach((node, address) -> {
             HostPort configured = fallbackAddresses().get(node);
@@ -154,7 +157,11 @@ final class MemberAddresses {
     /** The addresses on which the other members listen for members. */
     private TreeMap<Long, HostPort> listenAddresses() {
         TreeMap<Long, HostPort> known = new TreeMap<>(options.peers());
-        known.putAll(recorded());
+        recorded().forEach((node, address) -> {
+            if (!address.equals(abandoned.get(node))) {
+                known.put(node, address);
+            }
+        });
         return amongMembers(known);
     }
 

@@ -52,7 +52,7 @@ public final class RaftServerBuilder {
     private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
     private final List<ClusterListener> clusterListeners = new ArrayList<>();
     private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
-    private final ServerSettings settings = new ServerSettings();
+    final ServerSettings settings = new ServerSettings();
     private UserMachine machine = new UserMachine.None();
     private HostPort clientAddress = HostPort.anyLoopback();
     private boolean clientsWithoutCertificate;

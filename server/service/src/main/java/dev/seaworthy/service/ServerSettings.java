@@ -26,6 +26,9 @@ final class ServerSettings {
     long nodeId;
     SortedMap<Long, HostPort> peers = new TreeMap<>();
     boolean joinOnly;
+    /** Whether the ports were chosen just now, so that no earlier cluster knows them. */
+    boolean hasNewPorts;
+
     Optional<String> bindHost = Optional.empty();
     Optional<TlsFiles> tls = Optional.empty();
     boolean plaintextAnywhere;
@@ -98,6 +101,7 @@ final class ServerSettings {
     /** @param token keeps members and hosts from forming one cluster */
     FormationOptions formation(String token) {
         MemberList members = MemberList.of(nodeId, peers, token);
-        return new FormationOptions(directory, members, bound(peerAddress()), peers, tls, plaintextAnywhere);
+        var options = new FormationOptions(directory, members, bound(peerAddress()), peers, tls, plaintextAnywhere);
+        return hasNewPorts ? options.withoutListening() : options;
     }
 }

@@ -88,6 +88,23 @@ class MemberAddressesTest {
         assertFalse(started(next, WRONG, Map.of()).hasMoved());
     }
 
+    @Test
+    void copyAtAnotherAddressNeverCallsThePeersOfTheOriginal() {
+        MemberDirectory original = MemberDirectory.NONE.with(
+                new MemberRecord(OTHER, "two", List.of(MemberUrls.of(WRONG, false)), List.of(), false));
+        started(WRONG).onConfiguration(original);
+        HostPort next = new HostPort("127.0.0.1", 7004);
+
+        for (int start = 1; start <= 2; start++) {
+            MemberAddresses copy = started(next, RIGHT, Map.of());
+            copy.onConfiguration(original);
+            copy.announced();
+            assertEquals(Map.of(2L, RIGHT), copy.peerAddresses());
+            assertEquals(Map.of(2L, RIGHT), copy.fallbackAddresses());
+        }
+        assertEquals(Map.of(2L, WRONG), started(next, WRONG, Map.of()).peerAddresses());
+    }
+
     private MemberAddresses started(HostPort other) {
         return started(SELF_AT, other, Map.of());
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.formation;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.formation.Formation;
 import dev.seaworthy.engine.formation.FormationEffect;
 import dev.seaworthy.engine.formation.MemberList;
@@ -30,6 +31,7 @@ final class FormationRun {
         FORMED_AGAIN_AFTER_LOSS,
         REFUSED,
         REFUSED_WITH_PROMISE,
+        REFUSED_BY_SURVIVOR,
         DEADLOCKED,
         CRASH_DURING_WRITE,
         RESTART_WITH_PROMISE,
@@ -50,6 +52,7 @@ final class FormationRun {
     private final DrawSequence faults;
     private final DrawSequence network;
     private final int size;
+    private final boolean hasSurvivor;
     private final boolean[][] cut;
     private final int lossPercent;
     private final int duplicatePercent;
@@ -60,9 +63,16 @@ final class FormationRun {
     private final int targetedPercent;
 
     private long nowNanos;
+    private long survivorEndNanos;
     private boolean healed;
 
     FormationRun(long seed) {
+        this(seed, false);
+    }
+
+    /** @param hasSurvivor whether a member of an earlier cluster calls all machines during a part of the faults */
+    FormationRun(long seed, boolean hasSurvivor) {
+        this.hasSurvivor = hasSurvivor;
         KeyedRandom random = new KeyedRandom(seed);
         faults = new DrawSequence(random, RandomStream.SCENARIO, 0, 0);
         network = new DrawSequence(random, RandomStream.NETWORK_DELAY, 0, 0);
@@ -86,6 +96,10 @@ final class FormationRun {
         machines.forEach(machine -> after(faults.logUniform(MILLIS, faultyNanos), () -> start(machine)));
         for (int i = faults.below(20); i > 0; i--) {
             after(faults.logUniform(100 * MILLIS, faultyNanos), this::injectFault);
+        }
+        if (hasSurvivor) {
+            survivorEndNanos = faults.between(0, faultyNanos);
+            machines.forEach(this::callAsSurvivor);
         }
         runFor(faultyNanos);
         heal();
@@ -159,6 +173,18 @@ final class FormationRun {
         };
     }
 
+    private void callAsSurvivor(Machine machine) {
+        if (nowNanos >= survivorEndNanos) {
+            return;
+        } else if (machine.formation != null) {
+            step(machine, _ -> machine.formation.onCalled(size + 1, 1, new Member(machine.list.self(), 1)));
+            if (!machine.up) {
+                probes.add(Probe.REFUSED_BY_SURVIVOR);
+            }
+        }
+        after(network.between(SECONDS, 2 * SECONDS), () -> callAsSurvivor(machine));
+    }
+
     private void injectFault() {
         if (healed) {
             return;
@@ -203,7 +229,7 @@ final class FormationRun {
 
     private boolean accepts(Machine machine) {
         try {
-            var _ = new Formation(machine.list, machine.stored, 1);
+            var _ = new Formation(machine.list, machine.stored, 1, false);
             return true;
         } catch (IllegalArgumentException e) {
             probes.add(Probe.LIST_CHANGED_AFTER_PROMISE);
@@ -242,7 +268,7 @@ final class FormationRun {
         if (machine.data == null) {
             machine.promise().ifPresent(it -> probes.add(Probe.RESTART_WITH_PROMISE));
             oracles.onStored(machine);
-            machine.formation = new Formation(machine.list, machine.stored, faults.between(1, 1L << 62));
+            machine.formation = new Formation(machine.list, machine.stored, faults.between(1, 1L << 62), hasSurvivor);
             step(machine, machine.formation::onStart);
         }
     }
@@ -271,6 +297,9 @@ final class FormationRun {
     private void execute(Machine machine, FormationEffect effect) {
         switch (effect) {
             case FormationEffect.Persist persist -> {
+                FormationOracles.check(
+                        persist.state().promise().isEmpty() || nowNanos >= survivorEndNanos,
+                        "Uniqueness: a second cluster is promised while a member of the first calls");
                 oracles.onPersist(nowNanos, machine, persist.state());
                 write(
                         machine,

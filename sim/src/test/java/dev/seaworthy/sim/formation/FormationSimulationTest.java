@@ -20,6 +20,7 @@ class FormationSimulationTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             try {
                 missed.removeAll(new FormationRun(seed).run().probes());
+                missed.removeAll(new FormationRun(seed, true).run().probes());
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class AddressFile {
     private static final Logger LOG = LoggerFactory.getLogger(AddressFile.class);
     private static final String NAME = "addresses";
+    private static final String ABANDONED = "abandoned-addresses";
 
     private final Path file;
     private Map<Long, HostPort> written = Map.of();
@@ -29,7 +30,43 @@ public final class AddressFile {
 
     /** Uses the file of a data directory. Not part of the supported API. */
     public AddressFile(Path data) {
-        file = data.resolve(NAME);
+        this(data, NAME);
+    }
+
+    private AddressFile(Path data, String name) {
+        file = data.resolve(name);
+    }
+
+    /**
+     * The stored addresses of peers that this node must not call. A node with a new address may run on a copy of a data
+     * directory, whose stored addresses are those of the original cluster. So it gives up all that its configuration
+     * contradicts. They are kept in a second file, because the copy's own records still have them after a restart.
+     *
+     * @param configured the addresses of this node and its peers
+     */
+    public Map<Long, HostPort> abandoned(long self, Map<Long, HostPort> configured) {
+        AddressFile second = new AddressFile(file.getParent(), ABANDONED);
+        TreeMap<Long, HostPort> earlier = second.read();
+        TreeMap<Long, HostPort> abandoned = new TreeMap<>(earlier);
+        TreeMap<Long, HostPort> stored = read();
+        HostPort own = configured.get(self);
+        if (own != null && own.port() != 0 && !own.equals(stored.getOrDefault(self, own))) {
+            stored.forEach((node, address) -> {
+                if (node != self && !address.equals(configured.getOrDefault(node, address))) {
+                    abandoned.put(node, address);
+                    LOG.warn(
+                            "node {} has a new address, so it looks for node {} at {}, and not at the stored {}",
+                            self,
+                            node,
+                            configured.get(node),
+                            address);
+                }
+            });
+        }
+        abandoned.entrySet().removeIf(it -> it.getValue().equals(configured.get(it.getKey())));
+        second.written = earlier;
+        second.write(abandoned);
+        return abandoned;
     }
 
     /** Returns the stored addresses; empty if the file is missing or unreadable. */

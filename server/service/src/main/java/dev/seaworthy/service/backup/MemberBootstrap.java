@@ -63,6 +63,9 @@ public record MemberBootstrap(
             });
             return Optional.empty();
         } catch (ClusterExistsException e) {
+            if (options.members().peers().isEmpty()) {
+                return Optional.of(new Refusal(e.getMessage(), JoinReply.Refused.HAS_RUN));
+            }
             // The pods of a StatefulSet share their flags, so a replacement cannot be started with others.
             return join(e.getMessage());
         }

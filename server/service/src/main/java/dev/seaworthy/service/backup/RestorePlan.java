@@ -230,7 +230,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
             throws IOException, InterruptedException {
         CompositeStateMachine state = content.state();
         try {
-            ClusterFormation.run(options, (data, identity, initial) -> {
+            ClusterFormation.run(options.withoutListening(), (data, identity, initial) -> {
                 Renumbering numbers = Renumbering.at(FounderIds.epochMillisOf(initial));
                 FoundingState.Start start = FoundingState.restore(state, content.last(), numbers, revisionBump);
                 new MemberData(identity, initial, start, state)

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where a host looks for the others: first where its configuration says, which may be a tunnel, and then where they
@@ -18,9 +16,7 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class HostAddresses {
-    private static final Logger LOG = LoggerFactory.getLogger(HostAddresses.class);
-
-    private final Map<Long, HostPort> ignored = new TreeMap<>();
+    private final Map<Long, HostPort> abandoned;
     private final RaftHost host;
     private final Map<Long, HostPort> configured;
     private final AddressFile file;
@@ -39,22 +35,10 @@ public final class HostAddresses {
         file = new AddressFile(directory);
         learned = file.read();
         hasFile = !learned.isEmpty();
-        if (!own.equals(learned.getOrDefault(host.self().nodeId(), own)) && own.port() != 0) {
-            learned.forEach(this::ignoreIfConfiguredElsewhere);
-        }
+        Map<Long, HostPort> all = new TreeMap<>(configured);
+        all.put(host.self().nodeId(), own);
+        abandoned = file.abandoned(host.self().nodeId(), all);
         publish();
-    }
-
-    /** The directory has another address than before, so it may be a copy, which must not reach the original hosts. */
-    private void ignoreIfConfiguredElsewhere(long nodeId, HostPort stored) {
-        if (nodeId != host.self().nodeId() && !stored.equals(configured.getOrDefault(nodeId, stored))) {
-            ignored.put(nodeId, stored);
-            LOG.warn(
-                    "this host's address has changed, so it looks for host {} at {}, and not at the stored {}",
-                    nodeId,
-                    configured.get(nodeId),
-                    stored);
-        }
     }
 
     /** Whether this release has created the directory, or the cluster has had records. Thread-safe. */
@@ -87,7 +71,7 @@ public final class HostAddresses {
         first.putAll(configured);
         Map<Long, HostPort> second = new TreeMap<>(configured);
         learned.forEach((nodeId, address) -> {
-            if (!address.equals(ignored.get(nodeId))) {
+            if (!address.equals(abandoned.get(nodeId))) {
                 second.put(nodeId, address);
             }
         });

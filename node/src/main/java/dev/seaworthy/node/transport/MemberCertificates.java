@@ -1,0 +1,59 @@
+package dev.seaworthy.node.transport;
+
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Decides whether a certificate that names no node may act as a member. Clients have certificates of the same
+ * authorities, and a member can read and change all data. Thread-safe.
+ */
+final class MemberCertificates {
+    private static final Set<Integer> HOST_NAME_TYPES = Set.of(2, 7);
+    private static final Set<String> SERVER_USAGES = Set.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
+
+    private final TlsFiles files;
+    /** The nodes that have presented a certificate with their name to this process. */
+    private final Set<Long> named = ConcurrentHashMap.newKeySet();
+
+    /** Null until they are known. */
+    private volatile List<Long> peers;
+
+    MemberCertificates(TlsFiles files) {
+        this.files = files;
+    }
+
+    void onPeers(List<Long> nodeIds) {
+        peers = nodeIds;
+    }
+
+    void onNamed(long nodeId) {
+        named.add(nodeId);
+    }
+
+    /**
+     * Whether a certificate counts only if it names its node.
+     *
+     * @param nodeId what its holder claims to be; 0 for a node that joins
+     * @param isSelfNamed whether the certificate of this node names it
+     */
+    boolean needsName(X509Certificate certificate, long nodeId, boolean isSelfNamed)
+            throws CertificateParsingException {
+        List<Long> all = peers;
+        return files.requireNodeName()
+                || !canServe(certificate)
+                || isSelfNamed && (named.contains(nodeId) || all != null && named.containsAll(all));
+    }
+
+    /** The other members could not connect to the holder of any other certificate. */
+    private boolean canServe(X509Certificate certificate) throws CertificateParsingException {
+        List<String> usages = certificate.getExtendedKeyUsage();
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        boolean hasHost = names != null && names.stream().anyMatch(it -> HOST_NAME_TYPES.contains(it.getFirst()));
+        return (usages == null || usages.stream().anyMatch(SERVER_USAGES::contains))
+                && (hasHost || !files.verifyHost());
+    }
+}
