@@ -226,7 +226,8 @@ public final class ServiceClient<S> {
      * caller. Queries ignore the key. While the log still has the commands of release 0.5.0, every command with a key
      * is {@code REFUSED}.
      *
-     * @param key unique within the group, such as a UUID that the original caller has chosen
+     * @param key unique within the group, such as a UUID that the original caller has chosen. Quotes around it are
+     *     ignored, as in the HTTP header {@code Idempotency-Key}
      * @throws IllegalArgumentException unless it has 1 to 256 characters
      */
     public ServiceClient<S> withIdempotencyKey(String key) {

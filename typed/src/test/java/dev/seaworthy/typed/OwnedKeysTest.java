@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.typed.CallFailedException.Reason;
 import dev.seaworthy.typed.runtime.MemoryMachine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -175,6 +177,22 @@ class OwnedKeysTest {
         group(4).client(Users.class).newId(ANN);
         users.touch(1, ANN);
         assertTrue(users.has(ANN));
+    }
+
+    @Test
+    void refusalsHaveTheirReasons() {
+        Function<Executable, Reason> reasonOf =
+                call -> assertThrows(CallFailedException.class, call).reason();
+        clientOf(4).withIdempotencyKey("\"k\"").blocking().touch(1, ANN);
+        Users keyed = clientOf(4).withIdempotencyKey("k").blocking();
+        Users ofOtherTerm = clientOf(4).forKey(ANN).inTerm(1).blocking();
+
+        assertEquals(Reason.KEY_IN_USE, reasonOf.apply(() -> keyed.touch(2, ANN)));
+        assertEquals(
+                Reason.OTHER_GROUP, reasonOf.apply(() -> clientOf(3).blocking().touch(1, ANN)));
+        assertEquals(Reason.OTHER_TERM, reasonOf.apply(() -> ofOtherTerm.touch(1, ANN)));
+        assertEquals(Reason.INVALID_ARGUMENT, reasonOf.apply(() -> users.put(ANN, null, null)));
+        assertEquals(Reason.BUG, reasonOf.apply(() -> users.copy(ANN, FOREIGN)));
     }
 
     @Test

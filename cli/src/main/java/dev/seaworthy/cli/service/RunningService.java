@@ -13,6 +13,7 @@ import dev.seaworthy.typed.runtime.ShardedCaller;
 import dev.seaworthy.typed.runtime.StateInspector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** A service in a running cluster. Its methods throw {@link ServiceFailure}. */
@@ -37,13 +38,13 @@ final class RunningService implements ServiceReading {
             handle = members;
             close = members::close;
         }
-        caller = new JsonCaller(handle, null);
+        caller = new JsonCaller(handle, null, Map.of());
     }
 
     private RunningService(GroupClient hosts, long groupId) {
         this.hosts = hosts;
         handle = hosts.group(groupId);
-        caller = new JsonCaller(handle, null);
+        caller = new JsonCaller(handle, null, Map.of());
         close = () -> {};
     }
 

@@ -9,6 +9,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.typed.Service;
+import dev.seaworthy.typed.ServiceClient;
+import dev.seaworthy.typed.Transaction;
+import java.math.BigDecimal;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +24,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,11 +105,81 @@ class ServiceHttpTest {
             assertEquals(5, api.get("paths").size());
             assertEquals(
                     json("[{'type':'string'},{'type':'string'},{'type':'integer','format':'int32'},"
-                            + "{'type':'string','format':'duration'}]"),
+                            + "{'type':'string','pattern':'^-?P[-0-9.DTHMS]+$'}]"),
                     api.get("paths")
                             .get(path + "lend")
                             .at("/post/requestBody/content/application~1json/schema/prefixItems")
                             .toString());
+        }
+    }
+
+    interface Echo {
+        final class UnknownException extends Exception {
+            final String item;
+
+            UnknownException(String item) {
+                this.item = item;
+            }
+        }
+
+        record Values(long id, double weight, BigDecimal price, Optional<String> note) {}
+
+        Values echo(Values values);
+
+        long next(String item) throws UnknownException;
+    }
+
+    record EchoRules(Transaction tx) implements Echo {
+        @Override
+        public Values echo(Values values) {
+            return values;
+        }
+
+        @Override
+        public long next(String item) throws UnknownException {
+            if (!item.equals("tea")) {
+                throw new UnknownException(item);
+            }
+            return tx.nextId("id");
+        }
+    }
+
+    @Test
+    void valuesKeysAndTracesArriveUnchanged() throws Exception {
+        Set<String> traces = ConcurrentHashMap.newKeySet();
+        Service<Echo> service = Service.of(Echo.class, EchoRules::new).withTracer((_, _, headers) -> {
+            traces.addAll(headers.values());
+            return _ -> {};
+        });
+        try (var cluster = EmbeddedCluster.start(home, 1, (_, it) -> it.stateMachine(service.inMemory()))) {
+            Echo keyed = ServiceClient.of(Echo.class, cluster.server(1))
+                    .withIdempotencyKey("schlüssel")
+                    .blocking();
+            assertEquals(1, keyed.next("tea"));
+            HostPort address = cluster.server(1).clientAddress().orElseThrow();
+            String url = "http://" + address + "/service/";
+
+            assertEquals(
+                    "200 {'id':'9007199254740993','note':null,'price':'0.10','weight':1.5}",
+                    post(url + "echo", "[{'id':'9007199254740993','weight':1.5,'price':0.10}]", "traceparent", "00-1"));
+            assertEquals(Set.of("00-1"), traces);
+            assertBegins("400", post(url + "echo", "[{'id':9007199254740993,'weight':1,'price':1}]"));
+            assertBegins("400", post(url + "echo", "[{'id':1,'weight':'12f','price':1}]"));
+            assertEquals(
+                    "422 {'error':'UnknownException','message':'milk','detail':'milk'}",
+                    post(url + "next", "['milk']"));
+            try (Socket socket = new Socket(address.host(), address.port())) {
+                socket.getOutputStream().write("""
+                                POST /service/next HTTP/1.1\r
+                                Host: localhost\r
+                                Idempotency-Key: schlüssel\r
+                                Content-Length: 7\r
+                                Connection: close\r
+                                \r
+                                ["tea"]""".getBytes(StandardCharsets.UTF_8));
+                String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertTrue(answer.endsWith("\r\n\r\n1\n"), answer);
+            }
         }
     }
 

@@ -173,10 +173,10 @@ class CallerNamesTest {
             assertCaller("anonymous", handle);
             assertTrue(text(handle.execute(new AuthenticatedRequest("root", bytes("[\"sign\",[]]")).encode())
                             .join())
-                    .contains("-refused"));
+                    .contains("-invalid"));
             assertTrue(text(handle.query(new AuthenticatedRequest("root", bytes("[\"whoAmI\",[]]")).encode())
                             .join())
-                    .contains("-refused"));
+                    .contains("-invalid"));
         }
     }
 

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,14 @@ class HttpTest {
                 "etcdserver: mvcc: required revision is a future revision",
                 post("/v3/kv/range", "{\"key\":\"Zm9v\",\"revision\":999}"));
         call("/v3/lease/grant", "{\"ID\":5,\"TTL\":60}");
-        failed(412, 9, "etcdserver: lease already exists", post("/v3/lease/grant", "{\"ID\":5,\"TTL\":60}"));
+        failed(400, 9, "etcdserver: lease already exists", post("/v3/lease/grant", "{\"ID\":5,\"TTL\":60}"));
+        for (String keys : List.of("{}", "{\"range_end\":\"AA==\"}", "{\"key\":\"Yg==\",\"range_end\":\"YQ==\"}")) {
+            failed(
+                    400,
+                    3,
+                    "etcdserver: invalid auth management",
+                    post("/v3/auth/role/grant", "{\"name\":\"r\",\"perm\":" + keys + "}"));
+        }
         failed(500, 2, "election: no leader", post("/v3/election/leader", "{\"name\":\"eA==\"}"));
     }
 

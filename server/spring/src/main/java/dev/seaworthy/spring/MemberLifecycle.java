@@ -2,7 +2,6 @@ package dev.seaworthy.spring;
 
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.Shards;
-import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
@@ -137,8 +136,7 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
                 .exceptionallyComposeAsync(
                         failure -> {
                             if (failure.getCause() instanceof CallFailedException e
-                                    && e.kind() == StateMachineException.Kind.REFUSED
-                                    && e.getCause() == null) {
+                                    && e.reason() == CallFailedException.Reason.OTHER_GROUP) {
                                 LOG.error("All calls of this host are refused: {}", e.getMessage());
                                 return CompletableFuture.completedFuture(e.getMessage());
                             }

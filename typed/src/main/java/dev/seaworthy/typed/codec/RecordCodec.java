@@ -78,7 +78,7 @@ final class RecordCodec implements Codec {
         }
         for (Component component : components.values()) {
             if (values[component.position()] == null && component.accessor() != null) {
-                if (component.since() == 1) {
+                if (component.since() == 1 && !(component.codec() instanceof OptionalCodec)) {
                     throw new InvalidValueException("is missing").in(component.name());
                 }
                 values[component.position()] = component.codec().empty();

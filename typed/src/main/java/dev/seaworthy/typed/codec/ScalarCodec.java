@@ -15,11 +15,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** A type of the JDK that is one JSON token. */
 record ScalarCodec(Class<?> type, Object empty, Writer writer, Decoder.Content<?> reader) implements Codec {
     /** Arithmetic on a number such as 1e999999999 would block every replica. */
     private static final int DIGITS_MAX = 1_000;
+
+    private static final Pattern WHOLE = Pattern.compile("-?\\d+");
+    private static final Pattern DECIMAL = Pattern.compile("NaN|-?(Infinity|\\d+(\\.\\d+)?([eE][-+]?\\d+)?)");
 
     static final List<ScalarCodec> ALL = List.of(
             new ScalarCodec(
@@ -33,16 +37,8 @@ record ScalarCodec(Class<?> type, Object empty, Writer writer, Decoder.Content<?
                     0,
                     (json, it) -> json.writeNumber((Integer) it),
                     in -> in.integer().getIntValue()),
-            new ScalarCodec(
-                    Long.class,
-                    0L,
-                    (json, it) -> json.writeNumber((Long) it),
-                    in -> in.integer().getLongValue()),
-            new ScalarCodec(
-                    Double.class,
-                    0.0,
-                    (json, it) -> json.writeNumber((Double) it),
-                    in -> Double.valueOf(String.valueOf(in.json().getText()))),
+            new ScalarCodec(Long.class, 0L, (json, it) -> json.writeNumber((Long) it), ScalarCodec::readLong),
+            new ScalarCodec(Double.class, 0.0, (json, it) -> json.writeNumber((Double) it), ScalarCodec::readDouble),
             new ScalarCodec(String.class, "", (json, it) -> json.writeString((String) it), Decoder::text),
             new ScalarCodec(
                     byte[].class,
@@ -67,7 +63,28 @@ record ScalarCodec(Class<?> type, Object empty, Writer writer, Decoder.Content<?
                 type,
                 empty,
                 (json, it) -> json.writeString(bounded(bounded(it).toString())),
-                in -> bounded(parse.apply(bounded(in.text()))));
+                in -> bounded(parse.apply(bounded(isNumber(type, in) ? in.json().getText() : in.text()))));
+    }
+
+    private static boolean isNumber(Class<?> type, Decoder in) {
+        return Number.class.isAssignableFrom(type)
+                && (in.isAt(JsonToken.VALUE_NUMBER_INT) || in.isAt(JsonToken.VALUE_NUMBER_FLOAT));
+    }
+
+    /** JavaScript can pass a large number only as a string. */
+    private static Long readLong(Decoder in) throws IOException {
+        return in.isAt(JsonToken.VALUE_STRING) && WHOLE.matcher(in.text()).matches()
+                ? Long.valueOf(in.text())
+                : Long.valueOf(in.integer().getLongValue());
+    }
+
+    /** {@link Double#valueOf} would also read the literals of Java, such as {@code 12f}. */
+    private static Double readDouble(Decoder in) throws IOException {
+        String text = String.valueOf(in.json().getText());
+        if (!isNumber(Double.class, in) && !DECIMAL.matcher(text).matches()) {
+            throw new NumberFormatException(text);
+        }
+        return Double.valueOf(text);
     }
 
     private static <T> T bounded(T value) {

@@ -263,7 +263,7 @@ final class CallBatch extends ServiceEvaluator.ServiceTask implements Evaluator.
         @Override
         public byte[] refusalOf(Request request) {
             isEarly = request.isEarly(isFirst, state);
-            return request.refusal(isFirst, state, basis.term());
+            return request.refusal(isFirst, state, basis.term(), Reply.OTHER_TERM);
         }
 
         @Override

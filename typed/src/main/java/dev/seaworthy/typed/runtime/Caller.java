@@ -5,6 +5,7 @@ import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.CallFailedException.Reason;
 import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Topic;
 import dev.seaworthy.typed.codec.Decoder;
@@ -95,7 +96,7 @@ public record Caller(
     private Exception errorIn(ServiceMethod method, Reply reply) {
         return view.key() != null && Request.isRefusalOfForm(reply.failure())
                 ? new CallFailedException(
-                        Kind.REFUSED,
+                        Reason.VERSION,
                         method.name() + " was refused: idempotency keys need a cluster that has switched to"
                                 + " outcomes; see docs/embedders/versions.md",
                         reply.failure())
@@ -111,8 +112,8 @@ public record Caller(
             request =
                     new Request(call, view.term(), firstVersion, isQuery ? null : view.key(), headers).encode(contract);
         } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(
-                    new CallFailedException(Kind.REFUSED, method.name() + " was not sent: " + e.getMessage(), e));
+            return CompletableFuture.failedFuture(new CallFailedException(
+                    Reason.INVALID_ARGUMENT, method.name() + " was not sent: " + e.getMessage(), e));
         }
         CompletableFuture<Reply> answer = isQuery ? query(method, request.bytes()) : execute(method, request);
         return headers.isEmpty()

@@ -118,16 +118,20 @@ final class ContainedCall {
             }
             // That is the caller's mistake.
             if (definition.retiredCommands.contains(Decoder.firstStringOf(request))) {
-                return refusal(state, "the service has retired this command: upgrade the client");
+                return refusal(state, Reply.RETIRED, "the service has retired this command: upgrade the client");
             }
             return refusal(
-                    state, e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
+                    state,
+                    Reply.INVALID,
+                    e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
         }
         Principal client = decoded.onBehalfOf();
         if (client != null) {
             if (!sender.equals(Principal.ROOT) && !sender.name().equals(client.name())) {
                 return refusal(
-                        state, "only a server may call for a client: give the hosts certificates that name them");
+                        state,
+                        Reply.DENIED,
+                        "only a server may call for a client: give the hosts certificates that name them");
             }
             sender = new Principal(client.name(), client.isRestricted() || sender.isRestricted());
         }
@@ -241,10 +245,10 @@ final class ContainedCall {
     /** The result of a call that does not run, or not to its end. */
     Execution.Result fail(State state, CallFailure cause) {
         failure = cause;
-        return refusal(state, hidesMessage() ? Failures.withoutMessage(cause) : cause.description());
+        return refusal(state, Reply.REFUSED, hidesMessage() ? Failures.withoutMessage(cause) : cause.description());
     }
 
-    private static Execution.Result refusal(State state, String reason) {
-        return Execution.Result.without(state, Reply.ofRefusal(state.position(), Reply.REFUSED, reason), null);
+    private static Execution.Result refusal(State state, String status, String reason) {
+        return Execution.Result.without(state, Reply.ofRefusal(state.position(), status, reason), null);
     }
 }

@@ -148,7 +148,7 @@ final class Dispatcher {
             return refusal(state, e.getMessage());
         }
         byte[] refusal = request.refusal(
-                isFirst, state, context.stamp().map(LeaderStamp::term).orElse(0L));
+                isFirst, state, context.stamp().map(LeaderStamp::term).orElse(0L), Reply.REFUSED);
         if (request.isEarly(isFirst, state)) {
             state = new State(state.rows(), 0, state.version(), state.epochMillis());
         }

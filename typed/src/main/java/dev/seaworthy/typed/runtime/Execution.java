@@ -1,8 +1,8 @@
 package dev.seaworthy.typed.runtime;
 
-import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.CallFailedException.Reason;
 import dev.seaworthy.typed.CallTracer;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.Encoder;
@@ -84,7 +84,7 @@ public record Execution(
         try {
             Result result = run(definition.rules, control);
             failure = result.isPostponed()
-                    ? new CallFailedException(Kind.UNAVAILABLE, result.postponement(), null)
+                    ? new CallFailedException(Reason.POSTPONED, result.postponement(), null)
                     : result.thrown();
             return result;
         } catch (RuntimeException | Error e) {

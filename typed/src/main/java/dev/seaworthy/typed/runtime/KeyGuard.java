@@ -61,12 +61,12 @@ final class KeyGuard {
                     ? null
                     : Reply.ofRefusal(position, Reply.UNASSIGNED, "the group does not know the number of groups yet");
         } else if (claimed != null && !claimed.name().equals(shard.name())) {
-            return Reply.ofRefusal(position, Reply.REFUSED, mismatch(shard, claimed));
+            return Reply.ofRefusal(position, Reply.OTHER_GROUP, mismatch(shard, claimed));
         }
         String own = asked.method().hasMarkedKey() ? asked.key() : keyOf(asked, by);
         return own == null || shard.owns(own)
                 ? null
-                : Reply.ofRefusal(position, Reply.REFUSED, "its key " + foreign(own) + ": send it there");
+                : Reply.ofRefusal(position, Reply.OTHER_GROUP, "its key " + foreign(own) + ": send it there");
     }
 
     static String mismatch(Shard stored, Shard claimed) {

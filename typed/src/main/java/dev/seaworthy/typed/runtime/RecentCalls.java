@@ -81,7 +81,7 @@ public final class RecentCalls {
                 + (head.timerId() == null ? 0 : head.timerId().length());
         Entry entry = new Entry(this, new Call(index, head, status, rows, count), bytes);
         memory.all.add(entry);
-        if (status.equals(Reply.REFUSED) || outcome.timerId() != null && !status.equals(Reply.OK)) {
+        if (Reply.isRefusal(status) || outcome.timerId() != null && !status.equals(Reply.OK)) {
             memory.failed.add(entry);
         }
     }

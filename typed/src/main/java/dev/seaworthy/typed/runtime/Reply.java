@@ -1,8 +1,8 @@
 package dev.seaworthy.typed.runtime;
 
 import com.fasterxml.jackson.core.JsonToken;
-import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.CallFailedException.Reason;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.codec.Codec;
 import dev.seaworthy.typed.codec.Codecs;
@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The answer to a {@link Request}: {@code [position,"status",content]}. A business error has its simple name as the
@@ -26,6 +27,21 @@ public record Reply(long position, String status, Object result, Exception failu
     // No class can have these names.
     static final String OK = "+ok";
     static final String REFUSED = "-refused";
+
+    /** Refused because the request cannot be read. */
+    static final String INVALID = "-invalid";
+
+    /** Refused because the command is retired. */
+    static final String RETIRED = "-retired";
+
+    /** Refused for its {@link Request#term}. */
+    static final String OTHER_TERM = "-term";
+
+    /** Refused for its {@link Route}. */
+    static final String OTHER_GROUP = "-group";
+
+    /** Refused for its sender. */
+    static final String DENIED = "-denied";
 
     /** Refused for a reason that will pass. */
     static final String TEMPORARY = "-later";
@@ -128,17 +144,31 @@ public record Reply(long position, String status, Object result, Exception failu
         });
     }
 
+    /** Whether a call with this status has failed for good, other than by its idempotency key. */
+    static boolean isRefusal(String status) {
+        return List.of(REFUSED, INVALID, RETIRED, OTHER_TERM, OTHER_GROUP, DENIED)
+                .contains(status);
+    }
+
+    private static Reason reasonOf(String status) {
+        return switch (status) {
+            case REFUSED -> Reason.BUG;
+            case INVALID -> Reason.INVALID_ARGUMENT;
+            case KEY_IN_USE -> Reason.KEY_IN_USE;
+            case RETIRED, TOO_EARLY -> Reason.VERSION;
+            case OTHER_TERM -> Reason.OTHER_TERM;
+            case OTHER_GROUP -> Reason.OTHER_GROUP;
+            case TEMPORARY -> Reason.POSTPONED;
+            default -> Reason.REFUSED;
+        };
+    }
+
     private static Exception readFailure(ServiceMethod method, String status, Decoder in) throws IOException {
         ErrorType type = method.errors().get(status);
         if (type != null) {
             return type.create(in.read(status, type.codec()));
         } else if (status.startsWith("-")) {
-            return new CallFailedException(
-                    status.equals(TEMPORARY)
-                            ? StateMachineException.Kind.UNAVAILABLE
-                            : StateMachineException.Kind.REFUSED,
-                    method.name() + " was refused: " + in.text(),
-                    null);
+            return new CallFailedException(reasonOf(status), method.name() + " was refused: " + in.text(), null);
         }
         // An error that a newer version has added.
         in.json().skipChildren();

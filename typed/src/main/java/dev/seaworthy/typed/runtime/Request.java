@@ -61,8 +61,12 @@ public record Request(
         return isFirst && firstVersion > state.version();
     }
 
-    /** The reply if a command must not run now; otherwise null. */
-    byte[] refusal(boolean isFirst, State state, long leaderTerm) {
+    /**
+     * The reply if a command must not run now; otherwise null.
+     *
+     * @param otherTerm the status for that case. A command that every replica runs keeps that of earlier releases
+     */
+    byte[] refusal(boolean isFirst, State state, long leaderTerm, String otherTerm) {
         if (isEarly(isFirst, state)) {
             return Reply.ofRefusal(0, Reply.TOO_EARLY, "the cluster still has version " + state.version());
         }
@@ -70,7 +74,7 @@ public record Request(
                 ? null
                 : Reply.ofRefusal(
                         state.position(),
-                        Reply.REFUSED,
+                        otherTerm,
                         "it requires term " + term + ", but the leader has term " + leaderTerm);
     }
 
@@ -219,6 +223,14 @@ public record Request(
             }
         }
         in.next();
-        return new Request(invocation, term, firstVersion, readKey, Collections.unmodifiableMap(readHeaders), client);
+        return new Request(
+                invocation, term, firstVersion, unquoted(readKey), Collections.unmodifiableMap(readHeaders), client);
+    }
+
+    /** The HTTP header {@code Idempotency-Key} may have the key in quotes, and a controller passes it on as it is. */
+    private static String unquoted(String key) {
+        return key != null && key.length() > 2 && key.startsWith("\"") && key.endsWith("\"")
+                ? unquoted(key.substring(1, key.length() - 1))
+                : key;
     }
 }

@@ -4,6 +4,7 @@ import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.typed.CallFailedException;
+import dev.seaworthy.typed.CallFailedException.Reason;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.runtime.ShardAdministration.Verdict;
 import java.util.List;
@@ -165,7 +166,7 @@ public final class ShardedCaller {
     private CompletableFuture<Verdict> send(long groupId, Invocation call) {
         return Caller.of(ADMINISTRATION, groups.apply(groupId)).send(call).handle((verdict, failure) -> {
             if (failure instanceof RejectedException) {
-                throw new CallFailedException(Kind.REFUSED, failure.getMessage(), null);
+                throw new CallFailedException(Reason.OTHER_GROUP, failure.getMessage(), null);
             } else if (failure instanceof CallFailedException e && (e.kind() != Kind.REFUSED || e.getCause() != null)) {
                 throw notConfirmed(groupId, e);
             }

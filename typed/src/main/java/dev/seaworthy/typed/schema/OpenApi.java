@@ -13,7 +13,7 @@ public final class OpenApi {
     private static final String COMPONENTS = "#/components/schemas/";
 
     private static final Map<String, String> FORMATS =
-            Map.of("UUID", "uuid", "Instant", "date-time", "LocalDate", "date", "Duration", "duration");
+            Map.of("UUID", "uuid", "Instant", "date-time", "LocalDate", "date");
 
     private static final Json ERROR = Json.object(
             "type", "object",
@@ -104,7 +104,13 @@ public final class OpenApi {
         return switch (type) {
             case "Boolean" -> Json.object("type", "boolean");
             case "Integer" -> Json.object("type", "integer", "format", "int32");
-            case "Long" -> Json.object("type", "integer", "format", "int64");
+            case "Long" ->
+                Json.object(
+                        "type", List.of("integer", "string"),
+                        "pattern", "^-?[0-9]+$",
+                        "description", "64 bits; a string from 2^53 on, which JavaScript would round.");
+            // The format "duration" has weeks, months and years, but no fractions.
+            case "Duration" -> Json.object("type", "string", "pattern", "^-?P[-0-9.DTHMS]+$");
             case "Double" ->
                 anyOf(List.of(
                         Json.object("type", "number"), Json.object("enum", List.of("NaN", "Infinity", "-Infinity"))));

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
@@ -39,6 +40,8 @@ public record JsonAnswer(Kind kind, String error, String content) {
         NOT_FOUND("NotFound", 404),
         CONFLICT("Conflict", 409),
         TOO_LARGE("TooLarge", 413),
+        /** The key belongs to another group. */
+        OTHER_GROUP("OtherGroup", 421),
         KEY_IN_USE("IdempotencyKeyInUse", 422),
         TOO_MANY("TooManyRequests", 429),
         /** A bug of the rules, or a limit. */
@@ -75,7 +78,8 @@ public record JsonAnswer(Kind kind, String error, String content) {
         }
         String status = head.group(1);
         String content = reply.substring(head.end(), reply.length() - 1);
-        if (status.equals("-refused") && TOO_OLD.matcher(content).matches()) {
+        if (List.of("-refused", "-invalid").contains(status)
+                && TOO_OLD.matcher(content).matches()) {
             return Kind.UNSUPPORTED.because(
                     "this needs release 0.6.0 on all replicas, and for a command a cluster that has"
                             + " switched to outcomes; see docs/embedders/versions.md");
@@ -90,7 +94,11 @@ public record JsonAnswer(Kind kind, String error, String content) {
         } else if (status.startsWith("-")) {
             return switch (status) {
                 case "-key" -> Kind.KEY_IN_USE;
-                case "-later" -> Kind.UNAVAILABLE;
+                case "-later", "-early", "-held" -> Kind.UNAVAILABLE;
+                case "-invalid" -> Kind.INVALID;
+                case "-denied" -> Kind.DENIED;
+                case "-retired" -> Kind.NOT_FOUND;
+                case "-group" -> Kind.OTHER_GROUP;
                 default -> Kind.FAILED;
             };
         }
@@ -158,10 +166,12 @@ public record JsonAnswer(Kind kind, String error, String content) {
      * The result, or an object with the {@code error}, a {@code message}, and the {@code detail} of a business error.
      */
     public String toJson() {
-        return isOk()
-                ? content
-                : "{\"error\":" + JsonCaller.quote(error) + ",\"message\":"
-                        + (content.startsWith("\"") ? content : JsonCaller.quote(error) + ",\"detail\":" + content)
-                        + "}";
+        if (isOk()) {
+            return content;
+        }
+        boolean isText = content.startsWith("\"");
+        boolean hasDetail = !isText || kind == Kind.REJECTED && !error.equals("RejectedException");
+        return "{\"error\":" + JsonCaller.quote(error) + ",\"message\":" + (isText ? content : JsonCaller.quote(error))
+                + (hasDetail ? ",\"detail\":" + content : "") + "}";
     }
 }

@@ -12,14 +12,17 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Calls the methods of a typed service by their names, with JSON. Its futures never fail. Thread-safe.
  *
  * @param client the one for which a server makes the calls; null if they are the handle's own
+ * @param headers for the tracer of the rules
  */
-public record JsonCaller(StateMachineHandle handle, Principal client) {
+public record JsonCaller(StateMachineHandle handle, Principal client, Map<String, String> headers) {
     /** The request whose answer {@link #principalOf} reads. */
     public static final String WHO_CALLS = "[\"$caller\",[]]";
 
@@ -40,7 +43,8 @@ public record JsonCaller(StateMachineHandle handle, Principal client) {
         if (objection != null) {
             return CompletableFuture.completedFuture(JsonAnswer.Kind.INVALID.because(objection));
         }
-        byte[] resolve = encode("$resolve", "[" + quote(method) + "," + arguments + "]", null);
+        byte[] resolve = new JsonCaller(handle, client, Map.of())
+                .encode("$resolve", "[" + quote(method) + "," + arguments + "]", null);
         return answerOf("$resolve", handle.queryNearest(resolve)).thenCompose(resolved -> {
             if (!resolved.isOk()) {
                 // Only the arguments can make that request malformed.
@@ -89,6 +93,11 @@ public record JsonCaller(StateMachineHandle handle, Principal client) {
         List<String> options = new ArrayList<>();
         if (key != null) {
             options.add("\"key\":" + quote(key));
+        }
+        if (!headers.isEmpty()) {
+            options.add(headers.entrySet().stream()
+                    .map(it -> quote(it.getKey()) + ":" + quote(it.getValue()))
+                    .collect(Collectors.joining(",", "\"headers\":{", "}")));
         }
         if (client != null) {
             options.add("\"for\":{\"name\":" + quote(client.name()) + ",\"restricted\":" + client.isRestricted() + "}");

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.grpc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.etcd.AuthDisableRequest;
@@ -152,6 +153,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     private static AuthRequest.Change grantPermission(AuthRoleGrantPermissionRequest request) {
         if (!request.hasPerm()) {
             throw ExecutionTracker.notExecuted(EtcdErrors.PERMISSION_NOT_GIVEN);
+        }
+        ByteString key = request.getPerm().getKey();
+        ByteString end = request.getPerm().getRangeEnd();
+        boolean isBounded = !end.isEmpty() && !end.equals(ByteString.copyFrom(new byte[1]));
+        if (key.isEmpty()
+                || isBounded && ByteString.unsignedLexicographicalComparator().compare(key, end) >= 0) {
+            throw ExecutionTracker.notExecuted(EtcdErrors.INVALID_AUTH_MANAGEMENT);
         }
         return new AuthRequest.Change(
                 new AuthCommand.GrantPermission(request.getName(), FromEtcd.permission(request.getPerm())));

@@ -28,7 +28,9 @@ record HttpDispatcher(Exchange exchange, HttpGateway gateway, Attributes attribu
 
     /** All headers of a request that matter once its framing has been decoded. */
     static final List<AsciiString> READ_HEADERS = Stream.concat(
-                    Stream.of("accept", "content-length", "expect", "host", "idempotency-key", "origin"),
+                    Stream.concat(
+                            Stream.of("accept", "content-length", "expect", "host", "idempotency-key", "origin"),
+                            ServiceGateway.TRACE_HEADERS.stream()),
                     HEADERS.stream().flatMap(name -> Stream.of(name, "grpc-metadata-" + name)))
             .map(AsciiString::of)
             .toList();

@@ -159,14 +159,13 @@ final class Routes {
         return switch (outcome.getCode()) {
             case OK -> HttpResponseStatus.OK;
             case CANCELLED -> HttpResponseStatus.REQUEST_TIMEOUT;
-            case INVALID_ARGUMENT, OUT_OF_RANGE -> HttpResponseStatus.BAD_REQUEST;
+            case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION -> HttpResponseStatus.BAD_REQUEST;
             case DEADLINE_EXCEEDED -> HttpResponseStatus.GATEWAY_TIMEOUT;
             case NOT_FOUND -> HttpResponseStatus.NOT_FOUND;
             case ALREADY_EXISTS, ABORTED -> HttpResponseStatus.CONFLICT;
             case PERMISSION_DENIED -> HttpResponseStatus.FORBIDDEN;
             case UNAUTHENTICATED -> HttpResponseStatus.UNAUTHORIZED;
             case RESOURCE_EXHAUSTED -> HttpResponseStatus.TOO_MANY_REQUESTS;
-            case FAILED_PRECONDITION -> HttpResponseStatus.PRECONDITION_FAILED;
             case UNIMPLEMENTED -> HttpResponseStatus.NOT_IMPLEMENTED;
             case UNAVAILABLE -> HttpResponseStatus.SERVICE_UNAVAILABLE;
             case UNKNOWN, INTERNAL, DATA_LOSS -> HttpResponseStatus.INTERNAL_SERVER_ERROR;

@@ -12,8 +12,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +24,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Serves the methods of typed services at {@code /service/METHOD}, or on hosts at {@code /groups/ID/service/METHOD}.
@@ -29,6 +33,9 @@ import java.util.regex.Pattern;
  */
 public final class ServiceGateway {
     static final String OPEN_API = "openapi.json";
+
+    /** Those of W3C's trace context, which the tracer of the rules gets. */
+    static final List<String> TRACE_HEADERS = List.of("traceparent", "tracestate");
 
     private static final Pattern PATH = Pattern.compile("(?:/groups/(\\d{1,18}))?/service/([^/]+)");
     private static final int CALLS_AT_ONCE_MAX = 256;
@@ -103,20 +110,54 @@ public final class ServiceGateway {
                     isBusy ? Kind.TOO_MANY : Kind.TOO_LARGE, body.refusal().getDescription());
         }
         String arguments;
+        String key;
         try {
             arguments = argumentsIn(body.content());
+            key = keyIn(request.headers().get("idempotency-key"));
         } catch (CharacterCodingException e) {
-            return refuse(Kind.INVALID, "the body is not UTF-8");
+            return refuse(Kind.INVALID, "the body or the idempotency key is not UTF-8");
         }
-        String key = request.headers().get("idempotency-key");
+        // The status page reads the numbers of the built-in methods exactly.
+        boolean isBuiltIn = target.method().startsWith("$");
+        if (!isBuiltIn && mayBeRounded(arguments)) {
+            return refuse(
+                    Kind.INVALID, "send integers from 2^53 on as strings, because JavaScript rounds such numbers");
+        }
+        Map<String, String> trace = traceIn(request);
         return backend.authenticator()
                 .apply(connection, HttpDispatcher.metadata(request))
-                .thenApply(client -> new JsonCaller(handle, client))
+                .thenApply(client -> new JsonCaller(handle, client, trace))
                 .thenCompose(caller -> target.method().equals(OPEN_API)
                         ? caller.query("$openApi", "[" + JsonCaller.quote(target.basePath()) + "]")
-                        // The header's specification puts the key in quotes, but most clients omit them.
-                        : caller.call(
-                                target.method(), arguments, key == null ? null : key.replaceFirst("^\"(.*)\"$", "$1")));
+                        : caller.call(target.method(), arguments, key))
+                .thenApply(it ->
+                        isBuiltIn ? it : new JsonAnswer(it.kind(), it.error(), LargeIntegers.quote(it.content())));
+    }
+
+    private static boolean mayBeRounded(String arguments) {
+        try {
+            return !LargeIntegers.quote(arguments).equals(arguments);
+        } catch (UncheckedIOException malformed) {
+            // The call says what is wrong with them.
+            return false;
+        }
+    }
+
+    /** Netty gives a header's bytes as characters. Its specification has the key in quotes, which most clients omit. */
+    private static String keyIn(String header) throws CharacterCodingException {
+        return header == null
+                ? null
+                : StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(StandardCharsets.ISO_8859_1.encode(header))
+                        .toString()
+                        .replaceFirst("^\"(.*)\"$", "$1");
+    }
+
+    private static Map<String, String> traceIn(HttpRequest request) {
+        return TRACE_HEADERS.stream()
+                .filter(request.headers()::contains)
+                .collect(Collectors.toMap(name -> name, request.headers()::get));
     }
 
     private static String argumentsIn(ByteBuf body) throws CharacterCodingException {

@@ -60,6 +60,7 @@ public final class EtcdErrors {
     public static final Status USER_EMPTY = LoginInterceptor.USER_EMPTY;
     public static final Status ROLE_EMPTY = invalid("role name is empty");
     public static final Status PERMISSION_NOT_GIVEN = invalid("permission not given");
+    public static final Status INVALID_AUTH_MANAGEMENT = invalid("invalid auth management");
     public static final Status PERMISSION_DENIED =
             Status.PERMISSION_DENIED.withDescription(PREFIX + "permission denied");
     /** A new password; etcd refuses it, too, in the words of its bcrypt library. */
@@ -221,7 +222,7 @@ public final class EtcdErrors {
             case PERMISSION_NOT_GRANTED -> precondition("permission is not granted to the role");
             case ROOT_USER_MISSING -> precondition("root user does not exist");
             case ROOT_ROLE_MISSING -> precondition("root user does not have root role");
-            case ROOT_PROTECTED -> invalid("invalid auth management");
+            case ROOT_PROTECTED -> INVALID_AUTH_MANAGEMENT;
         };
     }
 
