@@ -22,9 +22,11 @@
     </properties>
 
     <dependencies>
+        <!-- Compiled against a newer version, the generated code would call methods that only that one has. -->
         <dependency>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
+            <version>${protoc.version}</version>
         </dependency>
         <!-- Users get no jars that are empty, unused or only annotations. So that each has to be excluded once,
              grpc-api comes only through this dependency, and Guava only through the next. -->

@@ -27,6 +27,11 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-etcd</artifactId>
         </dependency>
+        <!-- Replaces the older version against which the generated code is compiled. -->
+        <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-netty</artifactId>

@@ -44,6 +44,11 @@
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-etcd</artifactId>
         </dependency>
+        <!-- Replaces the older version against which the generated code is compiled. -->
+        <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+        </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-client</artifactId>
