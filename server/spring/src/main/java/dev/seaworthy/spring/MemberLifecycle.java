@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -61,16 +63,19 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
             listenerOf(() -> Relay.of(service).on((StateMachineHandle) null));
         }
         RaftServerBuilder server = RaftServer.builder();
-        customizers.forEach(it -> it.customize(server));
-        if (properties.isEmpty()) {
+        if (properties.isEmpty()
+                && Objects.requireNonNullElseGet(properties.temporary(), DevelopmentMode::isDetected)) {
+            // Before the customizers, whose settings must not be replaced.
             temporaryDirectory = Files.createTempDirectory("seaworthy-development-");
             server.nodeId(1).members(Map.of(1L, HostPort.anyLoopback())).directory(temporaryDirectory);
             LOG.warn(
-                    "No seaworthy.* property is set: starting one member for development. Its data in {} is deleted"
+                    "No seaworthy.* property is set: starting one member for development. Data in {} is deleted"
                             + " at shutdown. To keep data, set seaworthy.node-id, seaworthy.members and"
                             + " seaworthy.directory",
                     temporaryDirectory);
-        } else {
+        }
+        customizers.forEach(it -> it.customize(server));
+        if (!properties.isEmpty()) {
             properties.applyTo(server);
             LOG.info(
                     "Starting Seaworthy member {} in {}. If that is empty, it waits for the members {}",
@@ -210,7 +215,7 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
     }
 
     private void onHalt(NodeHalt halt) {
-        boolean probed = context.containsBean("livenessStateHealthIndicator");
+        boolean probed = context.containsBean("livenessStateHealthIndicator") && isReachable(context.getEnvironment());
         LOG.error(
                 "The Seaworthy member has halted with {}: {}. {}",
                 halt.code(),
@@ -223,6 +228,13 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
                 context.close();
             }
         }
+    }
+
+    /** Boot 4 has the probes by default, even without a web server that could serve them. */
+    private static boolean isReachable(Environment environment) {
+        return environment.containsProperty("local.server.port")
+                || environment.containsProperty("local.management.port")
+                || environment.getProperty("management.endpoint.health.probes.enabled", Boolean.class, false);
     }
 
     @Override

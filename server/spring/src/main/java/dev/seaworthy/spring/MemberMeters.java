@@ -13,6 +13,7 @@ import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.DistributionDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Label;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ final class MemberMeters implements MeterBinder, AutoCloseable {
 
     private final MultiCollector metrics;
     private final PrometheusRegistry prometheus;
+    private final LabelledCollector labelled;
 
     /** Each with the series that it has. */
     private final Map<MeterRegistry, Set<Series>> registries = new HashMap<>();
@@ -52,8 +54,9 @@ final class MemberMeters implements MeterBinder, AutoCloseable {
     MemberMeters(MultiCollector metrics, PrometheusRegistry prometheus) {
         this.metrics = metrics;
         this.prometheus = prometheus;
+        labelled = new LabelledCollector(metrics);
         if (prometheus != null) {
-            prometheus.register(metrics);
+            prometheus.register(labelled);
         }
         var _ = poller.scheduleWithFixedDelay(this::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     }
@@ -65,7 +68,20 @@ final class MemberMeters implements MeterBinder, AutoCloseable {
         } else if (prometheus == null || !registry.getClass().getName().startsWith("io.micrometer.prometheusmetrics")) {
             registries.putIfAbsent(registry, new HashSet<>());
             poll();
+        } else {
+            labelled.setCommonLabels(commonLabelsOf(registry));
         }
+    }
+
+    /** Filters add the common tags, so only a meter shows them. */
+    private static Labels commonLabelsOf(MeterRegistry registry) {
+        Gauge probe = Gauge.builder("seaworthy.common.tags", () -> 0).register(registry);
+        registry.remove(probe);
+        Labels.Builder labels = Labels.builder();
+        probe.getId()
+                .getConventionTags(registry.config().namingConvention())
+                .forEach(it -> labels.label(it.getKey(), it.getValue()));
+        return labels.build();
     }
 
     private synchronized void poll() {
@@ -122,7 +138,7 @@ final class MemberMeters implements MeterBinder, AutoCloseable {
     public void close() {
         poller.shutdownNow();
         if (prometheus != null) {
-            prometheus.unregister(metrics);
+            prometheus.unregister(labelled);
         }
     }
 }

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -37,6 +38,8 @@ import org.springframework.context.annotation.Primary;
 public final class SeaworthyAutoConfiguration {
     static final String SERVER = "seaworthyServer";
     private static final String GROUPS = "seaworthy.groups";
+    private static final String HEALTH_ENABLED =
+            "${management.health.seaworthy.enabled:${management.health.defaults.enabled:true}}";
 
     SeaworthyAutoConfiguration() {}
 
@@ -102,6 +105,7 @@ public final class SeaworthyAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    @ConditionalOnExpression(HEALTH_ENABLED)
     static final class Boot3Health {
         @Bean
         @ConditionalOnMissingBean(name = "seaworthyHealthIndicator")
@@ -117,6 +121,7 @@ public final class SeaworthyAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+    @ConditionalOnExpression(HEALTH_ENABLED)
     static final class Boot4Health {
         @Bean
         @ConditionalOnMissingBean(name = "seaworthyHealthIndicator")

@@ -27,11 +27,12 @@ record SeaworthyProperties(
         Duration requestTimeout,
         Tls tls,
         Integer groups,
-        Integer replicas) {
+        Integer replicas,
+        Boolean temporary) {
 
     private static final int REPLICAS_DEFAULT = 3;
     private static final String ALL_OR_NONE = "Set seaworthy.node-id, seaworthy.members and seaworthy.directory."
-            + " For one member with temporary data, remove all seaworthy.* properties.";
+            + " For one member with temporary data, remove all seaworthy.* properties, and set seaworthy.temporary=true.";
     private static final String TLS_FILES =
             "Set seaworthy.tls.certificate, seaworthy.tls.key and seaworthy.tls.authorities to the paths of PEM files.";
 
@@ -42,15 +43,15 @@ record SeaworthyProperties(
 
     record Tls(String certificate, String key, String authorities) {}
 
+    /** Whether none is set, apart from {@code temporary}. */
     boolean isEmpty() {
-        return equals(new SeaworthyProperties(null, null, null, null, null, null, null, null, null, null, null));
+        return equals(
+                new SeaworthyProperties(null, null, null, null, null, null, null, null, null, null, null, temporary));
     }
 
     /** @throws SetupException if a property is missing or malformed */
     void applyTo(RaftServerBuilder server) {
-        require("node-id", nodeId, ALL_OR_NONE);
-        require("members", members, ALL_OR_NONE);
-        require("directory", directory, ALL_OR_NONE);
+        requireIdentity();
         apply("node-id", nodeId, server::nodeId, "Set it to this member's id in seaworthy.members.");
         apply("members", members, server::members, "List every member, as in 1=host:port,2=host:port.");
         apply("directory", directory, it -> server.directory(Path.of(it)), "Set it to the path of a directory.");
@@ -72,11 +73,9 @@ record SeaworthyProperties(
 
     /** The same for a host. */
     void applyTo(GroupServerBuilder server) {
-        require("node-id", nodeId, ALL_OR_NONE);
-        require("members", members, ALL_OR_NONE);
-        require("directory", directory, ALL_OR_NONE);
+        requireIdentity();
         require("client-address", clientAddress, "With seaworthy.groups, set it to a host:port that the others reach.");
-        apply("groups", groups, KeyRouter::new, "Set it to the number of groups, and never change it.");
+        apply("groups", groups, KeyRouter::new, "Set it to the number of groups.");
         apply("node-id", nodeId, server::nodeId, "Set it to this host's id in seaworthy.members.");
         apply("members", members, server::hosts, "List every host, as in 1=host:port,2=host:port.");
         apply("directory", directory, it -> server.directory(Path.of(it)), "Set it to the path of a directory.");
@@ -95,6 +94,16 @@ record SeaworthyProperties(
         if (tls != null) {
             server.tls(tlsFiles());
         }
+    }
+
+    private void requireIdentity() {
+        if (Boolean.TRUE.equals(temporary)) {
+            throw new SetupException(
+                    "seaworthy.temporary is true, but other seaworthy.* properties are set", ALL_OR_NONE);
+        }
+        require("node-id", nodeId, ALL_OR_NONE);
+        require("members", members, ALL_OR_NONE);
+        require("directory", directory, ALL_OR_NONE);
     }
 
     int replicasPerGroup() {
@@ -152,7 +161,8 @@ record SeaworthyProperties(
                 .replace("clientAddress", "seaworthy.client-address")
                 .replace("join()", "seaworthy.join=true");
         String remedy = isEmpty()
-                ? "Check the RaftServerCustomizer beans."
+                ? "No seaworthy.* property is set: check the active profiles and the RaftServerCustomizer beans. "
+                        + ALL_OR_NONE
                 : "Check seaworthy.node-id (" + nodeId + "), seaworthy.members (" + members
                         + ") and seaworthy.directory (" + directory + ")"
                         + (clientAddress == null ? "" : ", and seaworthy.client-address (" + clientAddress + ")")

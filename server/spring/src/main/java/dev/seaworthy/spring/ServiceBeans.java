@@ -7,22 +7,23 @@ import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import java.util.List;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
 
 /**
  * Defines a {@code ServiceClient<S>} and an {@code S} for the bean of type {@code Service<S>}. A {@code @Bean} method
- * could not have these types.
+ * could not have these types. They are defined before the post-processors of tests look for beans to replace.
  */
-final class ServiceBeans implements BeanFactoryPostProcessor {
+final class ServiceBeans implements BeanDefinitionRegistryPostProcessor {
     private static final String CLIENT = "seaworthyClient";
     private static final String REMEDY = "Declare one @Bean method that returns Service<YourInterface>.";
 
     @Override
-    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+    public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+        ConfigurableListableBeanFactory beans = (ConfigurableListableBeanFactory) registry;
         String[] names = beans.getBeanNamesForType(Service.class, true, false);
         if (names.length != 1) {
             throw new SetupException(
@@ -34,7 +35,6 @@ final class ServiceBeans implements BeanFactoryPostProcessor {
         if (type == null || !type.isInterface()) {
             throw new SetupException("The type of the bean " + names[0] + " does not name its interface", REMEDY);
         }
-        BeanDefinitionRegistry registry = (BeanDefinitionRegistry) beans;
         registry.registerBeanDefinition(
                 CLIENT,
                 define(

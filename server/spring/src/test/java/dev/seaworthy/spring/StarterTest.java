@@ -18,11 +18,13 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.transport.ReceiverContext;
 import io.micrometer.observation.transport.SenderContext;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -45,6 +49,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 
 /** Applications on the oldest supported Boot, without a web server. The example has one, and also runs on Boot 4. */
@@ -181,6 +186,77 @@ class StarterTest {
             });
             halt(app);
             closed.await();
+        }
+    }
+
+    @Test
+    void haltClosesAnApplicationWhoseProbeHasNoPort() throws Exception {
+        var builder = builder(List.of(ClinicApplication.class, FailingDisk.class))
+                .initializers(it -> it.getBeanFactory().registerSingleton("livenessStateHealthIndicator", "of Boot 4"));
+        try (var app = builder.run()) {
+            CountDownLatch closed = new CountDownLatch(1);
+            app.addApplicationListener(event -> {
+                if (event instanceof ContextClosedEvent) {
+                    closed.countDown();
+                }
+            });
+            halt(app);
+            closed.await();
+        }
+    }
+
+    @Test
+    void temporaryDataNeverReplacesSettings() {
+        List<Class<?>> sources = List.of(ClinicApplication.class);
+        assertFails("needs its data directory.*check the active profiles", sources, "--seaworthy.temporary=false");
+        assertFails("seaworthy.temporary is true", sources, member("temporary=true"));
+        RaftServerCustomizer kept = server -> server.directory(data);
+        for (long visit = 1; visit <= 2; visit++) {
+            try (var app = builder(sources)
+                    .initializers(it -> it.getBeanFactory().registerSingleton("kept", kept))
+                    .run()) {
+                assertEquals(visit, app.getBean(Clinic.class).book("ann"));
+            }
+        }
+    }
+
+    /** Spring's tests replace beans in such a post-processor. */
+    @Test
+    void clientsAreDefinedBeforeBeansAreReplacedAndTheIndicatorCanBeDisabled() {
+        List<String> found = new ArrayList<>();
+        class Finder implements BeanFactoryPostProcessor, Ordered {
+            @Override
+            public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+                found.addAll(List.of(beans.getBeanNamesForType(Clinic.class, true, false)));
+            }
+
+            @Override
+            public int getOrder() {
+                return 0;
+            }
+        }
+        try (var app = builder(List.of(ClinicApplication.class))
+                .initializers(it -> it.getBeanFactory().registerSingleton("finder", new Finder()))
+                .run("--management.health.seaworthy.enabled=false")) {
+            assertEquals(List.of("seaworthyBlockingClient"), found);
+            assertFalse(app.containsBean("seaworthyHealthIndicator"));
+        }
+    }
+
+    @Test
+    void everySeriesForPrometheusGetsTheCommonLabels() {
+        try (var app = run(List.of(ClinicApplication.class))) {
+            app.getBean(Clinic.class).book("ann");
+            LabelledCollector metrics =
+                    new LabelledCollector(app.getBean(ServerProbes.class).metrics());
+            metrics.setCommonLabels(Labels.of("region", "west"));
+            assertEquals(
+                    List.of("west"),
+                    metrics.collect().stream()
+                            .flatMap(it -> it.getDataPoints().stream())
+                            .map(it -> String.valueOf(it.getLabels().get("region")))
+                            .distinct()
+                            .toList());
         }
     }
 
