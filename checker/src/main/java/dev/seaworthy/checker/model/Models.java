@@ -153,7 +153,8 @@ public final class Models {
      *       missing key.
      *   <li>An add to a counter may return the sum or repeat its argument. If every answer repeats the argument, the
      *       answers are not taken for sums.
-     *   <li>The registers of a multi-register start at 0, or unset if some transaction read nil.
+     *   <li>The registers of a multi-register start at 0 if some transaction read a 0 that no write explains, and none
+     *       read nil. Otherwise they start unset.
      *   <li>A set that is never read as a whole is partitioned by value. Registers are partitioned if no transaction
      *       touches two of them.
      * </ul>
@@ -171,7 +172,7 @@ public final class Models {
                 yield Optional.of(isRead ? set() : setValueByValue());
             }
             case "multi-register" ->
-                Optional.of(registers(history, operations.stream().anyMatch(MultiRegister::sawUnset) ? null : 0L));
+                Optional.of(registers(history, MultiRegister.startsAtZero(operations) ? 0L : null));
             case "rw-register" -> Optional.of(registers(history, null));
             case "bank" -> {
                 Bank.requireMaps(history);
@@ -205,6 +206,28 @@ public final class Models {
             throw new IllegalArgumentException("the initial value of a " + name + " is a " + type + ", not " + initial);
         }
         return model;
+    }
+
+    /** What a built-in model assumes beyond its name, as a sentence; empty for other models. */
+    public static Optional<String> assumptionsOf(Model<?> model) {
+        return Optional.ofNullable(
+                switch (model) {
+                    case Register it -> startOf("register", it.initial());
+                    case MultiRegister it -> startOf("register", it.initialValue());
+                    case KeyValueModel it -> startOf("key", it.initial());
+                    case Counter it ->
+                        startOf("counter", it.initial())
+                                + (it.answersRepeat() ? " The answers to adds are not checked." : "");
+                    case Bank it when it.balances() == null -> "The accounts may start with any balances.";
+                    default -> null;
+                });
+    }
+
+    private static String startOf(String kind, Object initial) {
+        return "Each " + kind + " starts "
+                + (Keyword.absentIfNull(initial).equals(Keyword.ABSENT)
+                        ? "without a value."
+                        : "at " + (initial instanceof String text ? '"' + text + '"' : initial) + ".");
     }
 
     private static Model<?> registers(History history, Object initial) {

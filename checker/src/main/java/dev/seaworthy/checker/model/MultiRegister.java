@@ -7,8 +7,11 @@ import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.anomaly.IsolationAnalysis;
 import dev.seaworthy.checker.anomaly.MicroOperation;
 import dev.seaworthy.checker.anomaly.VersionOrder;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -53,8 +56,36 @@ final class MultiRegister implements KeyedModel<ValueMap>, Analysis.Source, Anal
         return Optional.ofNullable(register);
     }
 
+    Object initialValue() {
+        return initial;
+    }
+
+    /**
+     * Whether the history shows that the registers start at 0. Without such evidence, the assumption could hide an
+     * anomaly, because reads of a written 0 would pass for reads of the initial value.
+     */
+    static boolean startsAtZero(List<Operation> operations) {
+        Map<List<Object>, Long> firstWrites = new LinkedHashMap<>();
+        Map<List<Object>, Long> firstReads = new LinkedHashMap<>();
+        for (Operation operation : operations) {
+            for (var part : MicroOperation.allOf(operation)) {
+                List<Object> register = Arrays.asList(operation.key(), MicroOperation.key(part));
+                if (!MicroOperation.value(part).equals(0L)) {
+                    continue;
+                } else if (isWrite(part)) {
+                    firstWrites.merge(register, operation.invocation(), Math::min);
+                } else if (operation.isOk()) {
+                    firstReads.merge(register, operation.completion(), Math::min);
+                }
+            }
+        }
+        return operations.stream().noneMatch(MultiRegister::sawUnset)
+                && firstReads.entrySet().stream()
+                        .anyMatch(it -> it.getValue() < firstWrites.getOrDefault(it.getKey(), Long.MAX_VALUE));
+    }
+
     /** Whether a transaction certainly read a register that was not set. */
-    static boolean sawUnset(Operation operation) {
+    private static boolean sawUnset(Operation operation) {
         return operation.isOk()
                 && MicroOperation.allOf(operation).stream()
                         .anyMatch(part ->

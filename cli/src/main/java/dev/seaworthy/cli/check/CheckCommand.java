@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
                 "Decide whether a recorded history is linearizable, or has an isolation level. If not, show which "
                         + "operations conflict.",
         footer = "0 linearizable, 1 not linearizable, 2 bad usage or unreadable file, 3 unknown: "
-                + "time, memory or budget ran out. With several files, the first of 2, 1, 3 and 0 that "
+                + "time, memory or budget ran out, or no operation succeeded. With several files, the first of 2, 1, 3 and 0 that "
                 + "applies to any of them.")
 public final class CheckCommand implements Callable<Integer> {
     private final CommandContext commandContext;
@@ -86,6 +86,11 @@ public final class CheckCommand implements Callable<Integer> {
             description = "The verdict is unknown instead of a pass if some function never succeeded, or fewer "
                     + "than 5%% of the operations did.")
     private boolean requiresCoverage;
+
+    @Option(
+            names = "--accept-no-success",
+            description = "Pass a history in which no operation has succeeded. By default, its verdict is unknown.")
+    private boolean acceptsNoSuccess;
 
     @Option(
             names = "--accept-necessary",
@@ -229,7 +234,7 @@ public final class CheckCommand implements Callable<Integer> {
                         isOwnModel() ? Optional.of(ModelLoader.load(modelName, classPath)) : Optional.empty(),
                         Optional.ofNullable(initial),
                         forbidsOverdrafts),
-                new CheckRules(level(), requiresCoverage, acceptsNecessary),
+                new CheckRules(level(), requiresCoverage, acceptsNoSuccess, acceptsNecessary),
                 checkerName,
                 budget != null ? budget : Budget.GENEROUS.visitedMax(),
                 memory != null ? OptionalLong.of(memory) : OptionalLong.empty(),

@@ -41,7 +41,7 @@ record CheckGrounds(CheckInput input, Map<Outcome, Long> outcomes, Optional<Stri
         return new CheckGrounds(input, outcomes, Optional.ofNullable(gap));
     }
 
-    /** The outcomes, and how the model and the level were chosen. */
+    /** The outcomes, how the model and the level were chosen, and what the model assumes. */
     String describe() {
         String text = "Outcomes: " + NumberFormats.count(outcomes.get(Outcome.OK)) + " ok, "
                 + NumberFormats.count(outcomes.get(Outcome.FAIL)) + " failed, "
@@ -50,7 +50,13 @@ record CheckGrounds(CheckInput input, Map<Outcome, Long> outcomes, Optional<Stri
             text += " The model was guessed; --model "
                     + (input.model().name().equals("fifo-queue") ? "unordered-queue" : "NAME") + " selects another.";
         }
-        return text + (input.timeline().lacksInvocations() ? " Without invocations, real time is not checked." : "");
+        return text
+                + (input.timeline().lacksInvocations() ? " Without invocations, real time is not checked." : "")
+                + Models.assumptionsOf(input.model()).map(it -> " " + it).orElse("");
+    }
+
+    boolean hasSuccess() {
+        return outcomes.get(Outcome.OK) > 0;
     }
 
     /** What a reader of a pass should know. */

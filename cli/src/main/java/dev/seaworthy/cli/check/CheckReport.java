@@ -16,6 +16,7 @@ import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.checker.explain.AnomalySummary;
 import dev.seaworthy.checker.explain.Explanation;
+import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.cli.common.AnsiStyle;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
@@ -123,6 +124,9 @@ public record CheckReport(
         story.remarks().forEach(remarks::add);
         object.put("reason", result.reason().orElse(null));
         object.put("modelGuessed", input().map(CheckInput::isGuessed).orElse(null));
+        object.put(
+                "assumptions",
+                input().flatMap(it -> Models.assumptionsOf(it.model())).orElse(null));
         ObjectNode outcomes = object.putObject("outcomes");
         grounds.ifPresent(it -> it.outcomes()
                 .forEach((outcome, count) -> outcomes.put(outcome.name().toLowerCase(Locale.ROOT), count)));
@@ -188,8 +192,13 @@ public record CheckReport(
                 + (read.model().name().startsWith("unordered") ? "an " : "a ")
                 + read.model().name() + ", decided by " + result().algorithm() + " in "
                 + NumberFormats.count(millis) + " ms"));
+        grounds.flatMap(CheckGrounds::gap)
+                .filter(_ -> judgment.passes())
+                .ifPresent(it -> out.print(", but " + TerminalEscaper.onOutput().line(it)));
         out.println();
-        grounds.map(CheckGrounds::describe).ifPresent(out::println);
+        grounds.map(CheckGrounds::describe)
+                .map(TerminalEscaper.onOutput()::line)
+                .ifPresent(out::println);
     }
 
     /** What the verdict stands on, if it is not good, and what a pass leaves out. */

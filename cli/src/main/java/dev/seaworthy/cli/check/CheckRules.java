@@ -9,10 +9,12 @@ import java.util.Optional;
  *
  * @param level empty for the strongest one that the file can show
  * @param requiresCoverage whether a pass that covers next to nothing is UNKNOWN instead
+ * @param acceptsNoSuccess whether a history passes in which no operation has succeeded
  * @param acceptsNecessary whether UNKNOWN succeeds if the necessary conditions hold
  */
-record CheckRules(Optional<IsolationLevel> level, boolean requiresCoverage, boolean acceptsNecessary) {
-    static final CheckRules DEFAULT = new CheckRules(Optional.empty(), false, false);
+record CheckRules(
+        Optional<IsolationLevel> level, boolean requiresCoverage, boolean acceptsNoSuccess, boolean acceptsNecessary) {
+    static final CheckRules DEFAULT = new CheckRules(Optional.empty(), false, false, false);
 
     /** @throws BadInputException if the level needs real time, which the file lacks */
     IsolationLevel levelFor(CheckInput input, boolean checksSessions) {

@@ -27,10 +27,14 @@ record Judgment(
                 ? passedConditions(input)
                 : Optional.empty();
         Judgment judged = new Judgment(result, level, isolation, accepted);
-        if (!judged.passes() || !rules.requiresCoverage() || grounds.gap().isEmpty()) {
+        boolean isEmpty = !grounds.hasSuccess() && !rules.acceptsNoSuccess();
+        if (!judged.passes()
+                || !isEmpty && !rules.requiresCoverage()
+                || grounds.gap().isEmpty()) {
             return judged;
         }
-        String reason = "no violation was found, but " + grounds.gap().get();
+        String reason = "no violation was found, but " + grounds.gap().get()
+                + (rules.requiresCoverage() ? "" : "; --accept-no-success makes that a pass");
         return new Judgment(
                 CheckResult.unknown(input.history(), result.algorithm(), result.visited(), reason),
                 level,

@@ -236,7 +236,12 @@ class CheckCommandTest {
 
     private void assertModel(String model, String history) throws IOException {
         assertEquals(
-                model, check(history, "--json").expect(0).json().get("model").asText());
+                model,
+                check(history, "--json", "--accept-no-success")
+                        .expect(0)
+                        .json()
+                        .get("model")
+                        .asText());
     }
 
     @Test
@@ -260,7 +265,7 @@ class CheckCommandTest {
     @Test
     void errorsInIndependentKeysAreReported() throws IOException {
         String get = "{:process 0, :type :invoke, :f :get, :value [7 nil]}";
-        check(get).expect(0);
+        check(get, "--accept-no-success").expect(0);
         String number = check(get + "{:process 1, :type :invoke, :f :put, :value [7 1]}")
                 .expect(2)
                 .err();

@@ -79,13 +79,32 @@ class CheckGroundsTest {
                 + call("read", "nil", read, "0")
                 + call("add", "1", "info", "1").repeat(timeouts);
 
-        assertHas(check(history, "--model=counter").expect(0).out(), "Warning: " + why);
+        check(history, "--model=counter").expect(add.equals("ok") ? 0 : 3);
+        assertHas(
+                check(history, "--model=counter", "--accept-no-success")
+                        .expect(0)
+                        .out(),
+                " ms, but " + why,
+                "Warning: " + why);
         assertHas(
                 check(history, "--model=counter", "--require-coverage")
                         .expect(3)
                         .out(),
                 "UNKNOWN",
                 why);
+    }
+
+    @Test
+    void registersStartAtZeroOnlyIfNoWriteExplainsTheZero() throws IOException {
+        String write = call("txn", "[[:w :stock 0]]", "ok", "[[:w :stock 0]]");
+        String update = call("txn", "[[:r :stock nil] [:w :stock %1$d]]", "ok", "[[:r :stock 0] [:w :stock %1$d]]");
+
+        assertHas(
+                check(write + update.formatted(1) + update.formatted(2), "--isolation=snapshot-isolation")
+                        .expect(1)
+                        .out(),
+                "Each register starts without a value.");
+        assertHas(check(update.formatted(1) + write).expect(0).out(), "Each register starts at 0.");
     }
 
     @Test
@@ -182,7 +201,7 @@ class CheckGroundsTest {
         String invocation = "{:type :invoke :value [[:r 1]]}\n";
 
         check(invocation + "{:type :ok :value [[:r 1 []]]}").expect(0);
-        check(invocation + "{:type :info}" + invocation + "{:type :fail :value nil}")
+        check(invocation + "{:type :info}" + invocation + "{:type :fail :value nil}", "--accept-no-success")
                 .expect(0);
         assertHas(check(invocation + "{:type :info :process 0}").expect(2).err(), "expected no :process");
         assertHas(check(invocation + invocation).expect(2).err(), "expected a :process");

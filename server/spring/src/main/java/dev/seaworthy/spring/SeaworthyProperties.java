@@ -32,7 +32,8 @@ record SeaworthyProperties(
 
     private static final int REPLICAS_DEFAULT = 3;
     private static final String ALL_OR_NONE = "Set seaworthy.node-id, seaworthy.members and seaworthy.directory."
-            + " For one member with temporary data, remove all seaworthy.* properties, and set seaworthy.temporary=true.";
+            + " For one member with temporary data, remove all seaworthy.* properties,"
+            + " and set seaworthy.temporary=true.";
     private static final String TLS_FILES =
             "Set seaworthy.tls.certificate, seaworthy.tls.key and seaworthy.tls.authorities to the paths of PEM files.";
 

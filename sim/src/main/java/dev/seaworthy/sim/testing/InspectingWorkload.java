@@ -10,6 +10,10 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface InspectingWorkload extends Workload {
+    /** Why a simulation fails that {@link #lacksSuccess}. */
+    String NO_SUCCESS = "no command has succeeded in any seed, so the simulation has checked nothing: add calls that"
+            + " the rules accept, or call acceptingNoSuccess()";
+
     /**
      * An input that a scratch instance has answered.
      *
@@ -30,6 +34,9 @@ public interface InspectingWorkload extends Workload {
      * @param progress must be called between steps
      */
     List<String> warningsFrom(List<Sampled> sample, List<String> origin, Runnable progress) throws Exception;
+
+    /** Whether the runs have checked nothing, because the rules have rejected every command. */
+    boolean lacksSuccess();
 
     /** Whether these warnings are thrown as an {@link AssertionError} instead. */
     boolean isStrict();

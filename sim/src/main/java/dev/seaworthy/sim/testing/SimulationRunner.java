@@ -104,6 +104,20 @@ public final class SimulationRunner {
 
     /** See {@link Simulation#run}. */
     public SimulationResult run() {
+        SimulationResult result = runLastSeeds();
+        if (result.isClean() && lacksSuccess()) {
+            throw new AssertionError(InspectingWorkload.NO_SUCCESS);
+        }
+        return result;
+    }
+
+    /** See {@link InspectingWorkload#lacksSuccess}. */
+    public boolean lacksSuccess() {
+        return inspecting().filter(InspectingWorkload::lacksSuccess).isPresent();
+    }
+
+    /** Like {@link #run}, for the last range of a test's seeds, in which no command needs to succeed. */
+    public SimulationResult runLastSeeds() {
         SimulationResult result = runSeeds();
         return Optional.of(settings.fromSeed())
                 .filter(seed -> result.isClean())

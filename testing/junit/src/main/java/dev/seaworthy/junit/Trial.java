@@ -7,6 +7,7 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
 import dev.seaworthy.sim.testing.Failure;
 import dev.seaworthy.sim.testing.GroupSimulation;
+import dev.seaworthy.sim.testing.InspectingWorkload;
 import dev.seaworthy.sim.testing.SeededSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.SimulationResult;
@@ -51,6 +52,8 @@ public final class Trial {
         private final Map<Integer, List<String>> untestedMethods = new TreeMap<>();
 
         private final Map<Integer, List<String>> unreached = new TreeMap<>();
+        private final Map<Integer, List<String>> withoutSuccess = new TreeMap<>();
+        private final Map<Integer, List<String>> shardsWithoutSuccess = new TreeMap<>();
 
         /** Every range of seeds finds the same mistakes in the code of a service. */
         private final Set<String> warnings = new TreeSet<>();
@@ -121,7 +124,8 @@ public final class Trial {
     /**
      * The same for a typed service. After the last seed, it warns of the methods that have never succeeded.
      *
-     * @throws AssertionError if the simulation is {@linkplain ServiceSimulation#strict strict} and has a warning
+     * @throws AssertionError if no command has succeeded in any seed, or the simulation is
+     *     {@linkplain ServiceSimulation#strict strict} and has a warning
      */
     public void run(ServiceSimulation<?> simulation) {
         run(simulation.inOneGroup());
@@ -135,11 +139,19 @@ public final class Trial {
      */
     public void run(ShardedSimulation<?> simulation) {
         run(simulation.onHosts());
+        requireSuccess(sequence == null ? null : sequence.shardsWithoutSuccess, simulation.lacksSuccess());
         warnOfUntested(simulation.untestedMethods());
         List<String> unreached = inAllSeeds(sequence == null ? null : sequence.unreached, simulation.unreached());
         if (!unreached.isEmpty()) {
             throw new AssertionFailedError(
                     "no seed has reached " + unreached + ": add calls that lead there, or seeds");
+        }
+    }
+
+    private void requireSuccess(Map<Integer, List<String>> earlier, boolean isLacking) {
+        List<String> lacking = isLacking ? List.of(InspectingWorkload.NO_SUCCESS) : List.of();
+        if (!inAllSeeds(earlier, lacking).isEmpty()) {
+            throw new AssertionFailedError(InspectingWorkload.NO_SUCCESS);
         }
     }
 
@@ -173,12 +185,13 @@ public final class Trial {
             throw new TestAbortedException("an earlier trial of this test failed; fix that failure first");
         }
         SimulationRunner runner = runnerOf(simulation.seeds(fromSeed, toSeed)).warningOnce(sequence.warnings);
-        SimulationResult result = toSeed == sequence.lastSeed ? runner.run() : runner.runSeeds();
+        SimulationResult result = toSeed == sequence.lastSeed ? runner.runLastSeeds() : runner.runSeeds();
         if (result.isClean()) {
             if (sequence.callbacksNeverRun == null) {
                 sequence.callbacksNeverRun = new ArrayList<>(result.callbacksNeverRun());
             }
             sequence.callbacksNeverRun.retainAll(result.callbacksNeverRun());
+            requireSuccess(sequence.withoutSuccess, runner.lacksSuccess());
             return;
         }
         sequence.failed = true;

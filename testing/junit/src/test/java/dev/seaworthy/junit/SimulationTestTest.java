@@ -3,6 +3,7 @@ package dev.seaworthy.junit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
@@ -12,6 +13,9 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
+import dev.seaworthy.sim.testing.SimulationResult;
+import dev.seaworthy.typed.Query;
+import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +119,31 @@ class SimulationTestTest {
         }
     }
 
+    /** Its rules reject every command, while its query succeeds. */
+    static class Rejected {
+        interface Closed {
+            default void enter() {
+                throw new RejectedException("closed");
+            }
+
+            @Query
+            default int guests() {
+                return 0;
+            }
+        }
+
+        static ServiceSimulation<Closed> simulation() {
+            return ServiceSimulation.of(Service.of(Closed.class, tx -> new Closed() {}))
+                    .calls((closed, turn) -> closed.enter())
+                    .calls((closed, turn) -> closed.guests());
+        }
+
+        @SimulationTest(seeds = 2, chunk = 1)
+        void closed(Trial trial) {
+            trial.run(simulation().inOneGroup().withoutScratchChecks());
+        }
+    }
+
     /** Run only by the tests below. Lacks the required parameter. */
     static class Misused {
         @SimulationTest
@@ -132,6 +162,18 @@ class SimulationTestTest {
     @AfterEach
     void mend() {
         broken = false;
+    }
+
+    @Test
+    void simulationWithoutASuccessfulCommandFailsAfterItsLastSeed() throws IOException {
+        execute(Rejected.class);
+        assertEquals(List.of("SUCCESSFUL seeds 1 to 1", "FAILED seeds 2 to 2"), reported);
+        assertTrue(messages.getLast().startsWith("no command has succeeded"), messages::toString);
+
+        Function<ServiceSimulation<?>, SimulationResult> run =
+                it -> it.inOneGroup().seeds(1, 1).withoutScratchChecks().run();
+        assertThrows(AssertionError.class, () -> run.apply(Rejected.simulation()));
+        assertTrue(run.apply(Rejected.simulation().acceptingNoSuccess()).isClean());
     }
 
     @Test

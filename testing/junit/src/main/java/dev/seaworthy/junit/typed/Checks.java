@@ -12,12 +12,14 @@ import java.util.function.Predicate;
  * @param readsCode whether the {@link CodeCheck} runs
  * @param isStrict whether warnings fail the simulation
  * @param hasOutcomes false if every replica runs every command
+ * @param needsSuccess whether the simulation fails if no command succeeds
  */
 record Checks(
         List<Invariant> invariants,
         Function<Transaction, ?> specification,
         boolean readsCode,
         boolean isStrict,
-        boolean hasOutcomes) {
+        boolean hasOutcomes,
+        boolean needsSuccess) {
     record Invariant(String name, Predicate<Transaction> holds) {}
 }

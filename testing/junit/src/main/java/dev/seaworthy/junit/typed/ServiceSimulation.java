@@ -10,6 +10,7 @@ import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.runtime.Contract;
 import dev.seaworthy.typed.runtime.Definition;
 import dev.seaworthy.typed.runtime.MemoryMachine;
+import dev.seaworthy.typed.runtime.ServiceMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,7 @@ public final class ServiceSimulation<S> {
     /** Simulates a service, with its tables in memory. */
     public static <S> ServiceSimulation<S> of(Service<S> service) {
         return new ServiceSimulation<>(
-                service, List.of(), List.of(), new Checks(List.of(), null, true, false, true), null);
+                service, List.of(), List.of(), new Checks(List.of(), null, true, false, true, true), null);
     }
 
     /** Adds a script. Clients choose among all with equal probability. */
@@ -106,8 +107,13 @@ public final class ServiceSimulation<S> {
         List<Checks.Invariant> all = Stream.concat(
                         checks.invariants().stream(), Stream.of(new Checks.Invariant(name, holds)))
                 .toList();
-        return with(
-                new Checks(all, checks.specification(), checks.readsCode(), checks.isStrict(), checks.hasOutcomes()));
+        return with(new Checks(
+                all,
+                checks.specification(),
+                checks.readsCode(),
+                checks.isStrict(),
+                checks.hasOutcomes(),
+                checks.needsSuccess()));
     }
 
     /**
@@ -126,7 +132,12 @@ public final class ServiceSimulation<S> {
      */
     public ServiceSimulation<S> specification(Function<Transaction, ? extends S> instances) {
         return with(new Checks(
-                checks.invariants(), instances, checks.readsCode(), checks.isStrict(), checks.hasOutcomes()));
+                checks.invariants(),
+                instances,
+                checks.readsCode(),
+                checks.isStrict(),
+                checks.hasOutcomes(),
+                checks.needsSuccess()));
     }
 
     /**
@@ -144,8 +155,13 @@ public final class ServiceSimulation<S> {
      * rises.
      */
     public ServiceSimulation<S> replicatingCommands() {
-        return with(
-                new Checks(checks.invariants(), checks.specification(), checks.readsCode(), checks.isStrict(), false));
+        return with(new Checks(
+                checks.invariants(),
+                checks.specification(),
+                checks.readsCode(),
+                checks.isStrict(),
+                false,
+                checks.needsSuccess()));
     }
 
     /**
@@ -154,7 +170,12 @@ public final class ServiceSimulation<S> {
      */
     public ServiceSimulation<S> withoutCodeCheck() {
         return with(new Checks(
-                checks.invariants(), checks.specification(), false, checks.isStrict(), checks.hasOutcomes()));
+                checks.invariants(),
+                checks.specification(),
+                false,
+                checks.isStrict(),
+                checks.hasOutcomes(),
+                checks.needsSuccess()));
     }
 
     /**
@@ -164,7 +185,23 @@ public final class ServiceSimulation<S> {
      */
     public ServiceSimulation<S> strict() {
         return with(new Checks(
-                checks.invariants(), checks.specification(), checks.readsCode(), true, checks.hasOutcomes()));
+                checks.invariants(),
+                checks.specification(),
+                checks.readsCode(),
+                true,
+                checks.hasOutcomes(),
+                checks.needsSuccess()));
+    }
+
+    /** Lets the simulation pass although no command has succeeded in any seed. By default, it fails then. */
+    public ServiceSimulation<S> acceptingNoSuccess() {
+        return with(new Checks(
+                checks.invariants(),
+                checks.specification(),
+                checks.readsCode(),
+                checks.isStrict(),
+                checks.hasOutcomes(),
+                false));
     }
 
     private ServiceSimulation<S> with(Checks other) {
@@ -225,6 +262,18 @@ public final class ServiceSimulation<S> {
                 .toList();
     }
 
+    /**
+     * Whether the runs of this object so far have checked nothing: the service has commands, none has succeeded, and
+     * that is not {@linkplain #acceptingNoSuccess accepted}.
+     */
+    public boolean lacksSuccess() {
+        List<String> commands = Contract.of(service.type()).methods().values().stream()
+                .filter(it -> it.kind() == ServiceMethod.Kind.COMMAND)
+                .map(ServiceMethod::name)
+                .toList();
+        return checks.needsSuccess() && !commands.isEmpty() && commands.stream().noneMatch(succeeded::contains);
+    }
+
     Workload checkedWorkload() {
         if (scripts.isEmpty()) {
             throw new IllegalStateException("the simulation has nothing to try: add a script with calls(...)");
@@ -235,7 +284,8 @@ public final class ServiceSimulation<S> {
                 definition,
                 checkCode(definition),
                 findings,
-                checks);
+                checks,
+                this::lacksSuccess);
     }
 
     private List<CodeCheck.Warning> checkCode(Definition definition) {

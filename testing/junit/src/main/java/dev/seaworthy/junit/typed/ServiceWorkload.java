@@ -6,6 +6,7 @@ import dev.seaworthy.sim.testing.Turn;
 import dev.seaworthy.sim.testing.Workload;
 import dev.seaworthy.typed.runtime.Definition;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The scripts of a service, with the checks that surround their runs. Thread safe.
@@ -13,11 +14,21 @@ import java.util.List;
  * @param code the warnings of the code check, if that runs
  */
 record ServiceWorkload(
-        Workload scripts, Definition definition, List<CodeCheck.Warning> code, Findings findings, Checks checks)
+        Workload scripts,
+        Definition definition,
+        List<CodeCheck.Warning> code,
+        Findings findings,
+        Checks checks,
+        BooleanSupplier isWithoutSuccess)
         implements InspectingWorkload {
     @Override
     public Call next(Turn turn) {
         return scripts.next(turn);
+    }
+
+    @Override
+    public boolean lacksSuccess() {
+        return isWithoutSuccess.getAsBoolean();
     }
 
     @Override

@@ -159,6 +159,11 @@ public final class ShardedSimulation<S> {
                 .toList();
     }
 
+    /** See {@link ServiceSimulation#lacksSuccess}. */
+    public boolean lacksSuccess() {
+        return base.lacksSuccess();
+    }
+
     /** See {@link ServiceSimulation#untestedMethods}. */
     public List<String> untestedMethods() {
         return base.untestedMethods();
