@@ -9,6 +9,7 @@ import dev.seaworthy.checker.Shortened;
 import dev.seaworthy.checker.anomaly.Words;
 import dev.seaworthy.checker.consistency.ValueModels;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -358,7 +359,17 @@ final class ContradictionFormatter<S> {
         List<String> descriptions = new ArrayList<>(ends.values());
         String states = String.join(", or ", descriptions.subList(0, Math.min(LISTED_MAX, descriptions.size())));
         return describe(stuck) + " does not fit into any order: when it would have to take effect, " + states
-                + (descriptions.size() > LISTED_MAX ? ", or the state is another one that does not fit." : ".") + other;
+                + (descriptions.size() > LISTED_MAX ? ", or the state is another one that does not fit." : ".") + other
+                + (attempts.getFirst().steps().isEmpty() ? lastChangeBefore(stuck) : "");
+    }
+
+    /** The contradiction begins with a state that earlier operations have left, and does not list those. */
+    private String lastChangeBefore(Operation stuck) {
+        return partition.stream()
+                .filter(it -> it.isOk() && !model.isReadOnly(it) && it.completion() < stuck.invocation())
+                .max(Comparator.comparingLong(Operation::completion))
+                .map(it -> " The last change that completed before it was " + describe(it) + '.')
+                .orElse("");
     }
 
     private static String after(AttemptedOrder attempt) {

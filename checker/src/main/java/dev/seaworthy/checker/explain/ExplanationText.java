@@ -108,7 +108,7 @@ final class ExplanationText {
             notes.add(explanation
                     .stoppedEarly()
                     .map(why -> "There may be a smaller contradiction: " + why + '.')
-                    .orElse("None of these operations can be left out: the others do not contradict each other."));
+                    .orElse("None of these operations can be left out, except a write that only explains a value."));
         }
         return notes;
     }

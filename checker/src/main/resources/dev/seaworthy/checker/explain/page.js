@@ -449,6 +449,12 @@
     document.addEventListener('keydown', event => {
       const busy = event.ctrlKey || event.metaKey || event.altKey || event.target instanceof HTMLSelectElement;
       if (!busy && letters[event.key]) letters[event.key]();
+      // Up and down scroll the page, unless the diagram has the focus.
+      if (!busy && !event.defaultPrevented && ['ArrowLeft', 'ArrowRight'].includes(event.key) && layout.list.length > 0) {
+        event.preventDefault();
+        keys[event.key]();
+        chart.focus({ preventScroll: true });
+      }
     });
     chart.addEventListener('scroll', later);
     chart.addEventListener('click', event => {

@@ -209,7 +209,8 @@ class ExplainerTest {
         assertEquals(List.of(3), indexes(explanation));
         assertEquals(
                 "#3 read → 1 by process 1 does not fit into any order: when it would have to take"
-                        + " effect, the count is 3.",
+                        + " effect, the count is 3."
+                        + " The last change that completed before it was #0 add 1 by process 0.",
                 explanation.sentence());
     }
 
@@ -312,7 +313,7 @@ class ExplainerTest {
                 Every order must respect this: #1 completed before #2 was invoked.
                 This is a contradiction whatever the state was before these operations.
                 The history stops being linearizable when #2 completes.
-                None of these operations can be left out: the others do not contradict each other.
+                None of these operations can be left out, except a write that only explains a value.
                 """, explanation.toText());
         assertEquals(
                 "{\"partition\":\"\",\"rule\":\"STALE_READ\",\"title\":\"A stale read\",\"sentence\":\"#2 read → 1 by"

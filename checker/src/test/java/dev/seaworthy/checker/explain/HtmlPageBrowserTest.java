@@ -89,7 +89,8 @@ class HtmlPageBrowserTest {
     @Test
     void keyboardNavigatesBetweenOperations() throws Exception {
         try (Browser browser = open("keys", Pages.of(Pages.staleRead()), false)) {
-            browser.evaluate("document.querySelector('#chart').focus()");
+            // The diagram does not have the focus yet.
+            browser.press("ArrowRight");
             browser.press("Home");
             browser.press("ArrowRight");
             browser.settle();

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
                 "Decide whether a recorded history is linearizable, or has an isolation level. If not, show which "
                         + "operations conflict.",
         footer = "0 linearizable, 1 not linearizable, 2 bad usage or unreadable file, 3 unknown: "
-                + "time, memory or budget ran out, or no operation succeeded. With several files, the first of 2, 1, 3 and 0 that "
-                + "applies to any of them.")
+                + "time, memory or budget ran out, or no operation succeeded. With several files, the first of 2, "
+                + "1, 3 and 0 that applies to any of them.")
 public final class CheckCommand implements Callable<Integer> {
     private final CommandContext commandContext;
 

@@ -11,6 +11,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         description = "Run a cluster on this machine, with one process for each node, until SIGTERM or " + "SIGINT.",
-        footer = "0 stopped by a signal, or the demonstration succeeded; 1 a node has ended, there is "
+        footer = "0 stopped by a signal, or the demonstration succeeded; 1 all nodes have ended, there is "
                 + "no leader, or something was lost; 2 bad usage; 130 or 143 a signal ended the demonstration.")
 public final class ClusterCommand implements Callable<Integer> {
     private static final int NODES_MAX = 9;
@@ -123,17 +126,32 @@ public final class ClusterCommand implements Callable<Integer> {
         out.println("  ./seaworthy put greeting hello --endpoints " + endpoints);
         out.println("  ./seaworthy status --endpoints " + endpoints);
         out.println("  etcdctl --endpoints " + endpoints + " get greeting");
-        cluster.clients().keySet().forEach(node -> out.println("  log of node " + node + ": " + cluster.logOf(node)));
+        out.println("  status page: http://" + cluster.clients().firstEntry().getValue() + "/ui");
+        for (long node : cluster.clients().keySet()) {
+            out.println("  node " + node + " is process "
+                    + cluster.process(node).pid() + ", and logs to " + cluster.logOf(node));
+        }
         out.flush();
-        while (cluster.firstDeadNode() == 0) {
+        return awaitEnd(cluster, err);
+    }
+
+    /** The others go on when a node ends, because that is what there is to try. */
+    private int awaitEnd(LocalCluster cluster, PrintWriter err) throws InterruptedException {
+        Set<Long> running = new TreeSet<>(cluster.clients().keySet());
+        while (!running.isEmpty()) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            for (long node : List.copyOf(running)) {
+                if (!cluster.process(node).isAlive() && !signalled.get()) {
+                    running.remove(node);
+                    logsNamed = true;
+                    err.println("seaworthy cluster: node " + node + " has ended, and " + running.size() + " of "
+                            + cluster.clients().size() + " still run; see " + cluster.logOf(node)
+                            + ". To start it again: ./seaworthy node --config "
+                            + cluster.logOf(node).resolveSibling(NodeConfigFile.NAME));
+                    err.flush();
+                }
+            }
         }
-        if (signalled.get()) {
-            return ExitCode.CLEAN;
-        }
-        logsNamed = true;
-        err.println("seaworthy cluster: node " + cluster.firstDeadNode() + " has ended; see "
-                + cluster.logOf(cluster.firstDeadNode()));
         return ExitCode.FOUND;
     }
 }

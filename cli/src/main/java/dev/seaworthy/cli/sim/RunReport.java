@@ -33,7 +33,7 @@ record RunReport(Path page, ZooOption zoo, Runs runs) {
         List<FaultNecessity> needs = violation
                 .map(found -> FaultNecessity.ofFaults(runs, scenario, found))
                 .orElse(List.of());
-        String command = "./seaworthy replay " + page.getFileName() + zoo.asArguments();
+        String command = "./seaworthy replay " + page + zoo.asArguments();
         RunFindings findings =
                 new RunFindings(scenario, violation, command, zoo.bug(), needs, removedFaults(before, scenario));
         Folders.write(page, ReportPage.of(recorder.recording(), findings));

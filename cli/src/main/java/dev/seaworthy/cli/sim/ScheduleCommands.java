@@ -110,7 +110,7 @@ final class ScheduleCommands {
         ReplayResult replayed = explorer.replay(schedule, recorder);
         if (html != null) {
             Recording recording = recorder.recording();
-            String again = "./seaworthy replay " + html.getFileName() + zoo.asArguments();
+            String again = "./seaworthy replay " + html + zoo.asArguments();
             RunFindings findings = new RunFindings(
                     RunSubject.of(schedule, recording), violation(replayed), again, zoo.bug(), List.of(), List.of());
             Folders.write(html, ReportPage.of(recording, findings));

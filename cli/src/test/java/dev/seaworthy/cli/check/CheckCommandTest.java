@@ -227,7 +227,7 @@ class CheckCommandTest {
                 check(add).expect(2).err().contains("can be that of a set or of a counter; choose one with --model"));
         assertEquals(
                 "multi-register",
-                check("{:process 0, :type :invoke, :f :txn, :value [[:write :x 1]]}", "--json")
+                check("{:process 0, :type :invoke, :f :txn, :value [[:write :x 1]]}", "--json", "--accept-no-success")
                         .expect(0)
                         .json()
                         .get("model")

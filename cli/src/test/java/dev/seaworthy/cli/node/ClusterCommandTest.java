@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,45 @@ class ClusterCommandTest {
                         "cluster", "--demo", "--data", home.resolve("c").toString())
                 .expect(ExitCode.BAD_INPUT);
         assertTrue(again.err().contains("needs a new cluster"), again::err);
+    }
+
+    @Test
+    void otherNodesGoOnWhenOneIsKilled() throws Exception {
+        Process cluster = Shell.process("cluster", "--data", home.resolve("c").toString())
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader out = cluster.inputReader(StandardCharsets.UTF_8)) {
+            String endpoints = firstMatch(out, "status --endpoints (\\S+)");
+            firstMatch(out, "status page: (http://\\S+/ui)");
+            ProcessHandle.of(Long.parseLong(firstMatch(out, "node 2 is process (\\d+)")))
+                    .orElseThrow()
+                    .destroyForcibly();
+            String config = firstMatch(out, "node 2 has ended, and 2 of 3 still run.* --config (\\S+)");
+
+            Shell.run("put", "k", "v", "--endpoints", endpoints, "--timeout", "1m")
+                    .expect(ExitCode.CLEAN);
+            Process again = Shell.process("node", "--config", config)
+                    .redirectErrorStream(true)
+                    .start();
+            try {
+                firstMatch(again.inputReader(StandardCharsets.UTF_8), "(node 2 serves clients)");
+            } finally {
+                again.destroyForcibly().waitFor();
+            }
+            assertTrue(cluster.isAlive());
+        } finally {
+            cluster.destroy();
+            cluster.waitFor();
+        }
+    }
+
+    private static String firstMatch(BufferedReader out, String regex) {
+        return out.lines()
+                .map(Pattern.compile(regex)::matcher)
+                .filter(Matcher::find)
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     @Tag("release")

@@ -115,9 +115,11 @@ class StatusPageTest {
             Library library = fill(cluster);
             long leader = cluster.leader();
             open(cluster.clientAddress(leader));
-            awaitText("cluster", "follower \\d+ – 0 .*follower \\d+ – 0 ");
+            awaitText("cluster", "follower \\d+ – 0 works .*follower \\d+ – 0 works ");
             awaitText("tables", "loans 3 rows.*Moby-Dick");
-            awaitText("calls", "divide – it threw java.lang.ArithmeticException");
+            awaitText(
+                    "calls",
+                    "divide – it threw java.lang.ArithmeticException.*Business errors of commands are omitted");
             awaitText("parked", "timers: 1 .*remind 2 remind \\[2] .*ArithmeticException");
             saveScreenshot("member", 1100, 800, false);
 
@@ -130,18 +132,25 @@ class StatusPageTest {
                     new Library.Slot("hall", new Library.Place(Library.Floor.UPPER, 1)),
                     new BigDecimal(Long.MAX_VALUE));
             cluster.operate("suspend").expect(0);
-            awaitText("cluster", "does not answer the leader.* follower \\d+ – [1-9]\\d+ ");
+            awaitText("cluster", "does not answer the leader.* follower \\d+ – [1-9]\\d+ does not answer");
             awaitText("tables", "Timers and outboxes are suspended");
             awaitText("tables", Pattern.quote("<img src=x onerror=alert(1)>"));
             awaitText("tables", Pattern.quote("</code><script>alert(2)</script>\\u202e\\u009b"));
             assertEquals("0", browser.evaluate("document.querySelectorAll('main img, main script').length"));
             assertThrows(IllegalStateException.class, () -> browser.evaluate("document.body.innerHTML = '<b>'"));
             saveScreenshot("narrow", 400, 900, true);
+            browser.evaluate("document.getElementById('rows-N').focus()");
             follow("tables", "Next page");
             awaitText("tables", "key value 21 .*volume 16.* First page");
+            assertEquals("First page", browser.evaluate("document.activeElement.text"));
+            follow("tables", "Previous page");
+            awaitText("tables", "key value 1 .*Emma");
             follow("tables", "slots");
             awaitText("tables", "hall.*" + Long.MAX_VALUE);
 
+            browser.navigate(URI.create("http://" + cluster.clientAddress((leader + 1) % 3 + 1) + "/"));
+            awaitText("cluster", (leader % 3 + 1) + " voter – – – unknown here");
+            open(cluster.clientAddress(leader));
             cluster.stop((leader + 1) % 3 + 1);
             awaitText("cluster", "This member knows no leader");
             cluster.stop(leader);
@@ -180,7 +189,7 @@ class StatusPageTest {
             follow("groups", "All groups");
             follow("groups", "First page");
             awaitText("cluster", "does not hear from host " + other);
-            awaitText("groups", "hosts 1 degraded \\d 1, 2, 3 24 degraded \\d 1, 2, 3 2 healthy");
+            awaitText("groups", "hosts 1 impaired \\d 1, 2, 3 24 impaired \\d 1, 2, 3 2 healthy");
         }
     }
 

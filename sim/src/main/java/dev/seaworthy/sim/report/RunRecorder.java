@@ -8,6 +8,7 @@ import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.NodeEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
+import dev.seaworthy.sim.event.ProtocolEvent.Write;
 import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence.Name;
@@ -221,6 +222,7 @@ public final class RunRecorder implements RunSink {
             causes.pulled(trigger);
         } else if (event instanceof DiskEvent.BatchSubmitted b) {
             change(b, "batch", b.io(), b.term(), b.vote(), b.truncateFrom(), b.base(), b.baseTerm(), b.entries());
+            moveToItsLastWrite(atNanos, b);
         } else if (event instanceof DiskEvent.BatchRefused refused) {
             forgetBatch(refused);
         } else if (event instanceof ProtocolEvent.Applied applied) {
@@ -229,6 +231,23 @@ public final class RunRecorder implements RunSink {
             clientOperations.executed(atNanos, executed);
         } else if (event instanceof RunEnded ended) {
             figures = Optional.of(ended);
+        }
+    }
+
+    /** A batch is submitted at the end of a node's turn, but the log has changed with the events of its writes. */
+    private void moveToItsLastWrite(long atNanos, DiskEvent.BatchSubmitted batch) {
+        for (int i = events.size() - 1; i >= 0 && events.get(i).atNanos() == atNanos; i--) {
+            if (events.get(i).event() instanceof Write write
+                    && write.node() == batch.node()
+                    && write.io() == batch.io()) {
+                Change last = changes.removeLast();
+                int at = changes.size();
+                while (at > 0 && changes.get(at - 1).after() > i) {
+                    at--;
+                }
+                changes.add(at, new Change(i, last.node(), last.what(), last.details()));
+                return;
+            }
         }
     }
 

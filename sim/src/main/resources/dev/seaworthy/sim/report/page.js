@@ -50,6 +50,7 @@
     slider.value = String(at);
     slider.setAttribute('aria-valuetext', e ? panels.title(e) : 'no event selected');
     $('readout').textContent = e ? `event ${e.line} · ${model.millis(e.t)} ms · ${visible.length} shown` : `${visible.length} of ${model.events.length} events shown`;
+    $('caption').textContent = e ? `${e.place}: ${model.text(e)}` : '';
     $('moment').textContent = e ? `after this event, at ${model.millis(e.t)} ms` : 'at the start';
     for (const button of document.querySelectorAll('[data-step]')) {
       const target = stepEvent(Number(button.dataset.step));
@@ -81,8 +82,9 @@
     const list = [...new Set([...model.steps, ...(model.failure ? [model.failure] : [])])];
     if (list.length === 0) return;
     const at = list.indexOf(picked);
-    const next = at >= 0 ? at + by : by > 0 ? list.findIndex(e => !picked || e.id > picked.id) : list.length - 1;
-    select(list[Math.max(0, Math.min(list.length - 1, next < 0 ? list.length - 1 : next))]);
+    const earlier = picked ? list.filter(e => e.id < picked.id).length : by > 0 ? 0 : list.length;
+    const next = at >= 0 ? at + by : by > 0 ? earlier : earlier - 1;
+    select(list[Math.max(0, Math.min(list.length - 1, next))]);
   }
 
   function cause() { if (picked && picked.causes.length) select(model.events[picked.causes[0]]); }

@@ -106,8 +106,9 @@ const panels = (() => {
       const role = n.halted ? 'halted' : n.paused ? 'paused' : n.up ? diagram.names[n.role] : 'down';
       // What the event changed is shown as before → after.
       const put = (value, was) => row.append(make('td', value === was || !e ? value : `${was} → ${value}`, { class: 'fact' + (value !== was ? ' new' : '') }));
-      const member = m => m.members ? model.standing(id, m) : 'not a member';
-      const known = newest.members ? model.standing(id, newest) : 'not a member';
+      // A run reports only changes of the configuration.
+      const known = newest.members ? model.standing(id, newest) : 'as at the start';
+      const member = m => m.members ? model.standing(id, m) : known;
       put(known + (n.up && member(n) !== known ? `; in its own view ${member(n)}` : ''), known + (b.up && member(b) !== known ? `; in its own view ${member(b)}` : ''));
       put(role, b.halted ? 'halted' : b.paused ? 'paused' : b.up ? diagram.names[b.role] : 'down');
       put(n.term, b.term);

@@ -177,6 +177,28 @@ class ReportBrowserTest {
     }
 
     @Test
+    void eventBetweenTheStepsHasItsTextItsStateAndItsNeighbours() throws Exception {
+        try (Browser browser = open(Reports.broken(SEED, BROKEN_AT), false)) {
+            browser.press("3");
+            browser.evaluate("document.querySelector('#first').click()");
+            assertEquals(browser.evaluate(HEAD), browser.evaluate("document.querySelector('#caption').textContent"));
+            assertEquals(
+                    "false", browser.evaluate("document.querySelector('#nodes').textContent.includes('not a member')"));
+            browser.press("s");
+            String firstStep = browser.evaluate(HEAD);
+            browser.press("ArrowLeft");
+            browser.press("S");
+            assertEquals(firstStep, browser.evaluate(HEAD));
+
+            String last = "(e, id) => model.stateAt(id)[Number(e.place.slice(1))].last";
+            assertEquals(
+                    "true",
+                    browser.evaluate("((e, last) => last(e, e.id) > last(e, e.id - 1))"
+                            + "(model.events.find(e => e.io && /^appends/.test(model.text(e))), " + last + ")"));
+        }
+    }
+
+    @Test
     void arrowKeysContinueFromAClickedStoryStep() throws Exception {
         try (Browser browser = open(Reports.broken(SEED, BROKEN_AT), false)) {
             browser.clickAt(".story li button", 12, 8);

@@ -24,7 +24,7 @@ final class StatusPage {
     /** Null if the target of a request is no file of the page. */
     static OpsResponse fileAt(String target) {
         return switch (Routes.pathOf(target)) {
-            case "/ui", "/ui/" -> HTML;
+            case "/", "/ui", "/ui/" -> HTML;
             case "/ui/ui.css" -> CSS;
             case "/ui/ui.js" -> SCRIPT;
             default -> null;

@@ -11,7 +11,7 @@ const TEXT_LENGTH_MAX = 2000;
 const HEALTH = {
   REPLICA_HALTED: ['halted here', 'bad'],
   LEADERLESS: ['no leader', 'bad'],
-  DEGRADED: ['degraded', 'warn'],
+  DEGRADED: ['impaired', 'warn'],
   MOVING: ['moving', 'note'],
   HEALTHY: ['healthy', 'good'],
   ELSEWHERE: ['on other hosts', 'note'],
@@ -92,11 +92,15 @@ function table(columns, rows, ifEmpty) {
 /** Leaves an unchanged section alone, so that it keeps its selection, focus and scroll position. */
 function show(id, ...children) {
   const old = byId(id);
+  const focused = old.contains(document.activeElement) && document.activeElement.id;
   const fresh = element('div', '', ...children).childNodes;
   if (fresh.length !== old.childNodes.length) {
     old.replaceChildren(...fresh);
   }
   [...fresh].forEach((it, i) => it.isEqualNode(old.childNodes[i]) || old.childNodes[i].replaceWith(it));
+  if (focused) {
+    (byId(focused) ?? old.querySelector('nav a[id]'))?.focus({preventScroll: true});
+  }
 }
 
 const clear = (...ids) => ids.forEach(id => show(id));
@@ -112,8 +116,19 @@ function link(text, changes, isCurrent) {
   return Object.assign(element('a', '', text), {href}, isCurrent && {ariaCurrent: 'true'});
 }
 
-const pager = (name, next) => element('nav', '',
-    chosen(name) && link('First page', {[name]: null}), next && link('Next page', {[name]: next}));
+// A cursor leads only forwards, so this has the one before each that was offered.
+const earlierCursors = new Map();
+
+function pager(name, next) {
+  const keyOf = cursor => JSON.stringify([chosen('group'), chosen('table'), name, String(cursor)]);
+  if (next) {
+    earlierCursors.set(keyOf(next), chosen(name));
+  }
+  const step = (text, cursor) => Object.assign(link(text, {[name]: cursor}), {id: `${name}-${text[0]}`});
+  const isKnown = chosen(name) && earlierCursors.has(keyOf(chosen(name)));
+  return element('nav', '', chosen(name) && step('First page', null),
+      isKnown && step('Previous page', earlierCursors.get(keyOf(chosen(name)))), next && step('Next page', next));
+}
 
 // Replicas
 
@@ -138,26 +153,30 @@ function replicas(status, noun, addressOf) {
   const commit = status.provisional ? null : status.commit_index;
   const rows = nodes.sort((a, b) => a.length - b.length || a.localeCompare(b)).map(node => {
     const isSelf = node === status.node;
+    // Only a leader hears from all replicas.
+    const isKnown = isSelf || node === status.leader || status.node === status.leader;
+    const faults = faultsOf(node, details);
     const stored = isSelf ? details.lastIndex : details.peers?.find(it => it.node === node)?.matchIndex;
     const applied = isSelf && commit ? status.applied_index : null;
     const reached = isSelf ? applied : stored;
     const lag = commit && reached ? BigInt(commit) - BigInt(reached) : null;
     return [
       [node, isSelf && element('span', 'note', ' (this one)')],
-      node === status.leader ? badge('leader', 'good') : voters.includes(node) ? 'follower' : 'learner',
+      node === status.leader ? badge('leader', 'good') : !voters.includes(node) ? 'learner' : isKnown ? 'follower' : 'voter',
       stored,
       applied,
       lag === null ? null : String(lag < 0 ? 0 : lag),
+      faults.length > 0 ? badge(faults[0], 'bad') : isKnown ? 'works' : badge('unknown here', 'warn'),
       addressOf?.(node) ?? '',
     ];
   });
   const scope = status.leader === status.node
       ? 'The lag counts the committed entries that this replica has not applied, or another has not stored.'
-      : 'Only the leader knows the lag of the others: open its page, or run seaworthy status.';
+      : 'Only the leader knows the state and the lag of the others: open its page, or run seaworthy status.';
   return [
     !status.leader && problem(`This ${noun} knows no leader.`),
     ...nodes.flatMap(node => faultsOf(node, details).map(it => problem(`The replica on ${noun} ${node} ${it}.`))),
-    table([noun, 'role', 'stored', 'applied', 'lag', ''], rows, 'The replicas are not known yet.'),
+    table([noun, 'role', 'stored', 'applied', 'lag', 'state', ''], rows, 'The replicas are not known yet.'),
     note(`Term ${status.term ?? 0}, committed up to ${commit ?? 'an unknown entry'}. ${scope}`),
   ];
 }
@@ -176,7 +195,7 @@ async function showMember(call, status) {
       .filter(url => /^https?:\/\//.test(url))
       .map(url => Object.assign(element('a', '', url), {href: url + '/ui'}))[0];
   const errors = (status.errors ?? []).filter(it => it !== 'etcdserver: no leader');
-  show('server', `member ${replica.node}, release ${status.release}`);
+  show('server', `member ${replica.node}`, /^\d/.test(status.release) && `, release ${status.release}`);
   show('cluster', heading('Replicas'), errors.map(problem), replicas(replica, 'member', pageOf));
   await showService(call, '/service/', replica);
 }
@@ -314,8 +333,10 @@ async function failedCalls(ask) {
     code([it.error, typeof it.detail === 'string' ? it.detail : JSON.stringify(it.detail)].filter(Boolean).join(': ')),
   ]);
   return [
-    table(['time (UTC)', 'entry', 'method', 'timer', 'failure'], rows, 'The replica remembers no failed call.'),
-    calls.length > PAGE_ROWS && note(`These are the latest ${PAGE_ROWS} of ${calls.length}.`),
+    table(['time (UTC)', 'entry', 'method', 'timer', 'failure'], rows, 'The replica remembers no failed command or timer.'),
+    note(calls.length > PAGE_ROWS && `These are the latest ${PAGE_ROWS} of ${calls.length}. `,
+        'Business errors of commands are omitted here: seaworthy service calls lists them. ',
+        "Failed queries are only in the server's log and metrics."),
   ];
 }
 
