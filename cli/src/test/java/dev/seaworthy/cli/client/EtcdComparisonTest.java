@@ -63,7 +63,7 @@ class EtcdComparisonTest {
 
     @Test
     void nodeAnswersDrawnRequestsAsEtcdDoes() throws Exception {
-        assumeTrue(TestEtcd.isInstalled(), "etcd and etcdctl are not on the PATH: Debian has etcd-server, etcd-client");
+        assumeTrue(TestEtcd.isInstalled(), "etcd and etcdctl are not on the PATH: see .ci/install-tools");
         List<String> free = Nodes.freeAddresses(2);
         Shell.run("init", "--dir", home.toString(), "--peers", "1=" + free.get(0), "--clients", "1=" + free.get(1))
                 .expect(0);
@@ -150,11 +150,11 @@ class EtcdComparisonTest {
                 return;
             }
             String expected = response(etcd, method, request);
-            // A transaction can have a bad read and a bad put. etcd 3.4 reports the put even if it is later.
+            // A transaction can have a bad read and a bad put. etcd reports the put even if it is later.
             boolean hasTwoErrors = request instanceof TxnRequest
                     && response.startsWith("OUT_OF_RANGE")
                     && (expected.endsWith("lease not found") || expected.endsWith("key not found"));
-            // A put can lack both its key and its lease. etcd 3.4 reports the lease, but in a transaction the key.
+            // A put can lack both its key and its lease. etcd reports the lease, but in a transaction the key.
             hasTwoErrors |= request instanceof TxnRequest
                     && response.endsWith("lease not found")
                     && expected.endsWith("key not found")

@@ -224,7 +224,7 @@ class ImportCommandTest {
     }
 
     private static void requireEtcd() {
-        assumeTrue(TestEtcd.isInstalled(), "etcd and etcdctl are not on the PATH: Debian has etcd-server, etcd-client");
+        assumeTrue(TestEtcd.isInstalled(), "etcd and etcdctl are not on the PATH: see .ci/install-tools");
     }
 
     private String at(String name) {

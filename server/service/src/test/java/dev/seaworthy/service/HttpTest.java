@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients of etcd's gateway get at the port for gRPC. The expected answers are those of etcd 3.4. */
+/** What clients of etcd's gateway get at the port for gRPC. The expected answers are those of etcd 3.5. */
 @Timeout(120)
 class HttpTest {
     private static final String HEADER =
