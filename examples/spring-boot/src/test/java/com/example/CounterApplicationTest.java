@@ -3,6 +3,7 @@ package com.example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.typed.ServiceClient;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,20 @@ class CounterApplicationTest {
             second.server().close();
             assertEquals(503, second.health("readiness"));
             assertEquals(503, second.health("seaworthy"));
+        }
+    }
+
+    @Test
+    void hostServesItsGroupsAndTagsItsMetrics(@TempDir Path data) throws Exception {
+        String[] settings = {
+            "--seaworthy.groups=2", "--seaworthy.client-address=127.0.0.1:0", "--management.metrics.tags.region=west"
+        };
+        try (Member host = Member.start(1, "1=127.0.0.1:0", data, settings)) {
+            ServiceClient<?> client = host.context().getBean(ServiceClient.class);
+            assertEquals(1, ((Counter) client.inGroup(2).blocking()).increment());
+            assertEquals(200, host.health("readiness"));
+            String metrics = host.get("/actuator/prometheus").body();
+            assertTrue(metrics.lines().anyMatch(it -> it.matches("etcd_.*region=\"west\".*")), metrics);
         }
     }
 }

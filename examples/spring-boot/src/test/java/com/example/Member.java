@@ -9,6 +9,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -16,14 +18,16 @@ import org.springframework.context.ConfigurableApplicationContext;
 record Member(ConfigurableApplicationContext context, String url) implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    static Member start(int id, String members, Path data) {
-        ConfigurableApplicationContext context = SpringApplication.run(
-                CounterApplication.class,
+    static Member start(int id, String members, Path data, String... others) {
+        List<String> arguments = new ArrayList<>(List.of(
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--seaworthy.node-id=" + id,
                 "--seaworthy.members=" + members,
-                "--seaworthy.directory=" + data.resolve("node-" + id));
+                "--seaworthy.directory=" + data.resolve("node-" + id)));
+        arguments.addAll(List.of(others));
+        ConfigurableApplicationContext context =
+                SpringApplication.run(CounterApplication.class, arguments.toArray(String[]::new));
         return new Member(context, "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
     }
 
