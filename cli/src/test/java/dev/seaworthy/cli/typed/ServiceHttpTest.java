@@ -10,6 +10,7 @@ import dev.seaworthy.cli.typed.Deployment.Kind;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Transaction;
@@ -21,12 +22,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -180,6 +183,29 @@ class ServiceHttpTest {
                 String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 assertTrue(answer.endsWith("\r\n\r\n1\n"), answer);
             }
+        }
+    }
+
+    interface Waiting {
+        @Query
+        default void await() {
+            // Until the timeout of the call interrupts it.
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+        }
+    }
+
+    /** The call outlasts the 5 s that the store's requests may take. */
+    @Test
+    void callMayTakeAsLongAsInJava() throws Exception {
+        Service<Waiting> service =
+                Service.of(Waiting.class, _ -> new Waiting() {}).withCallTimeout(Duration.ofSeconds(6));
+        try (var cluster = EmbeddedCluster.start(
+                home, 1, (_, it) -> it.requestTimeout(Duration.ofMinutes(1)).stateMachine(service.inMemory()))) {
+            assertBegins(
+                    "500 {'error':'CallFailed'",
+                    post("http://" + cluster.server(1).clientAddress().orElseThrow() + "/service/await", ""));
         }
     }
 

@@ -194,7 +194,7 @@ public final class KvServer implements AutoCloseable {
     private ServiceGateway.Backend startGateway(CoreRuntime.Environment member, MemberServices services)
             throws IOException {
         GatewayClient client = new GatewayClient(
-                nodeId(), services.serveInProcess(listeners), member.options().requestTimeout());
+                nodeId(), services.serveInProcess(listeners), member.setup().callTimeout());
         resources.add(client::close);
         return client.backend();
     }

@@ -329,7 +329,12 @@ public final class RaftServerBuilder {
         MemberListeners listeners = new MemberListeners(settings.nodeId);
         try {
             ServerSetup setup = new ServerSetup(
-                    machine, Set.copyOf(features), Optional.of(listeners), this::configure, Capabilities.NONE);
+                    machine,
+                    Set.copyOf(features),
+                    Optional.of(listeners),
+                    this::configure,
+                    settings.requestTimeout,
+                    Capabilities.NONE);
             ServiceTuning tuned = tuning.withApi(settings.withRequestLimit(tuning.api()))
                     .withDivergencePolicy(settings.divergencePolicy)
                     .withClientLimits(settings.clientLimits);

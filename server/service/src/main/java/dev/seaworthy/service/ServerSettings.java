@@ -22,6 +22,8 @@ import java.util.TreeMap;
  * thread-safe.
  */
 final class ServerSettings {
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
     Path directory;
     long nodeId;
     SortedMap<Long, HostPort> peers = new TreeMap<>();
@@ -32,7 +34,7 @@ final class ServerSettings {
     Optional<String> bindHost = Optional.empty();
     Optional<TlsFiles> tls = Optional.empty();
     boolean plaintextAnywhere;
-    Duration requestTimeout = Duration.ofSeconds(10);
+    Duration requestTimeout = REQUEST_TIMEOUT;
     DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
     ClientLimits clientLimits = ClientLimits.DEFAULT;
     int requestBytesMax = StateMachineClient.REQUEST_BYTES_MAX;

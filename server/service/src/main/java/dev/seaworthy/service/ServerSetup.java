@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.service.application.MemberListeners;
 import dev.seaworthy.service.application.UserMachine;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  *
  * @param listeners called on the replica's thread
  * @param node sets further options of the node
+ * @param callTimeout how long a call of a service over HTTP may take, including retries
  * @param withheld the capabilities not to announce, so that tests can mix releases
  */
 record ServerSetup(
@@ -20,6 +22,7 @@ record ServerSetup(
         Set<Feature> features,
         Optional<MemberListeners> listeners,
         Consumer<RaftNodeBuilder> node,
+        Duration callTimeout,
         int withheld) {
     /** The optional parts of a member. */
     enum Feature {
@@ -34,7 +37,12 @@ record ServerSetup(
     /** The setup of a {@link KvServer}. */
     static ServerSetup ofStore(UserMachine machine, int withheld) {
         return new ServerSetup(
-                machine, EnumSet.of(Feature.CLIENT_PORT, Feature.STORE), Optional.empty(), node -> {}, withheld);
+                machine,
+                EnumSet.of(Feature.CLIENT_PORT, Feature.STORE),
+                Optional.empty(),
+                node -> {},
+                ServerSettings.REQUEST_TIMEOUT,
+                withheld);
     }
 
     boolean has(Feature feature) {
