@@ -109,7 +109,11 @@ final class HostEvents implements HostObserver {
     @Override
     public void onHosts(Configuration hosts) {
         List<Member> others = new ArrayList<>(hosts.members());
-        transport.stayConnected(others.remove(self) ? others : List.of());
+        boolean isMember = others.remove(self);
+        if (isMember) {
+            transport.onMemberWith(others);
+        }
+        transport.stayConnected(isMember ? others : List.of());
         LOG.info(
                 "host {}: the cluster has the hosts {}",
                 self.nodeId(),

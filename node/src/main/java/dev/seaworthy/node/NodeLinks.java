@@ -92,8 +92,12 @@ final class NodeLinks implements NodeObserver.Links {
     public void onConfiguration(Configuration now) {
         members = now;
         List<Member> others = new ArrayList<>(now.members());
+        boolean isMember = others.remove(self);
+        if (isMember) {
+            transport.onMemberWith(others);
+        }
         // A node that is not a member, or no longer one, needs no peers. A server learns of its removal from them.
-        transport.stayConnected(others.remove(self) || isServer ? others : List.of());
+        transport.stayConnected(isMember || isServer ? others : List.of());
         if (isServer && now.equals(Configuration.NONE)) {
             transport.discoverMembers();
         }

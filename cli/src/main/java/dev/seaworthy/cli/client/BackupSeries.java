@@ -77,8 +77,8 @@ final class BackupSeries implements Closeable {
      * Keeps the backup that was just saved, even if the clock was set back, and the newest of the others. Those that
      * lack groups are counted apart, and are kept only while they are newer than a complete one that is kept.
      *
-     * @return the backups of other clusters, which are neither counted nor deleted. A cluster that has lost its disks
-     *     starts empty, under another id
+     * @return the backups of other clusters or accounts, which are neither counted nor deleted. A cluster that has lost
+     *     its disks starts empty, under another id
      */
     List<Path> prune(Path saved, int keep, Consumer<Path> onDeleted) throws IOException {
         List<Path> foreign = new ArrayList<>();
@@ -86,7 +86,7 @@ final class BackupSeries implements Closeable {
         int incomplete = BackupFiles.isIncomplete(saved) ? 1 : 0;
         int complete = 1 - incomplete;
         for (Path backup : newestFirst("")) {
-            if (clusterIdOf(backup).orElse(clusterId) != clusterId) {
+            if (!Files.isReadable(backup) || clusterIdOf(backup).orElse(clusterId) != clusterId) {
                 foreign.add(backup);
                 continue;
             } else if (backup.equals(saved)

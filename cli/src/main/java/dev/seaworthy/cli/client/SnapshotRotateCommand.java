@@ -42,7 +42,8 @@ final class SnapshotRotateCommand implements Callable<Integer> {
             names = "--keep",
             paramLabel = "N",
             required = true,
-            description = "How many backups to keep, including the new one. DIR needs space for one more.")
+            description =
+                    "How many backups of this cluster to keep, including the new one. DIR needs space for one more.")
     private int keep;
 
     @Option(
@@ -87,7 +88,7 @@ final class SnapshotRotateCommand implements Callable<Integer> {
             List<Path> foreign = series.prune(backup, keep, this::printDeleted);
             if (!foreign.isEmpty()) {
                 options.err()
-                        .println("kept the backups of other clusters, up to " + foreign.getFirst()
+                        .println("kept the backups of other clusters or accounts, up to " + foreign.getFirst()
                                 + ". If this cluster has lost its data, restore that backup; otherwise delete them");
             }
         } catch (IOException e) {

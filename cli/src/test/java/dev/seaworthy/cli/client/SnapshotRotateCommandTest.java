@@ -65,7 +65,8 @@ class SnapshotRotateCommandTest {
         Shell.Outcome outcome = rotate(intact(), "--keep=1", "--json").expect(0);
 
         assertEquals(Set.of(OLDEST, savedName(outcome)), names());
-        assertTrue(outcome.err().contains("other clusters, up to " + directory.resolve(OLDEST)), outcome::err);
+        assertTrue(
+                outcome.err().contains("other clusters or accounts, up to " + directory.resolve(OLDEST)), outcome::err);
     }
 
     @Test

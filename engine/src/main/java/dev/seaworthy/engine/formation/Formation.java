@@ -136,7 +136,7 @@ public final class Formation {
     /** A running member has connected, and has asked for the member {@code called}. */
     public List<FormationEffect> onCalled(long callerId, long clusterId, Member called) {
         boolean isUndecided = promise.isEmpty() && (phase == Phase.QUERYING || phase == Phase.PAUSED);
-        return listens && isUndecided && called.nodeId() == self.nodeId() && !called.equals(self)
+        return listens && isUndecided && called.diskId() != self.diskId()
                 ? finish(new FormationEffect.Refuse(callerId, clusterId, true))
                 : List.of();
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -76,6 +77,10 @@ public final class ClusterFormation {
     }
 
     private StoreIdentity loop(Formatter formatter) throws ClusterExistsException, InterruptedException {
+        Optional<String> recorded = directory.refusal().filter(_ -> options.listens());
+        if (recorded.isPresent()) {
+            throw refusal(recorded.get(), true);
+        }
         LOG.info(
                 "node {}: {} holds no data; forming a new cluster of the nodes {}",
                 options.members().self(),
@@ -114,7 +119,7 @@ public final class ClusterFormation {
             LOG.error(
                     "node {}: forming no new cluster, because node {} of cluster {} at {} expects this node's lost"
                             + " data. Replace this member, or stop all members of that cluster",
-                    call.called().nodeId(),
+                    options.members().self(),
                     call.callerId(),
                     call.clusterId(),
                     caller);
@@ -150,12 +155,25 @@ public final class ClusterFormation {
     }
 
     private ClusterExistsException refuse(FormationEffect.Refuse refuse) {
+        String member =
+                caller == null ? describe(refuse.nodeId()) : "the member at " + caller + ", which has called it,";
+        String reason =
+                member + " already runs in cluster " + refuse.clusterId() + ", which did not begin with this disk";
+        if (caller != null) {
+            // The calls end when the operator removes the member, and a supervisor then restarts it.
+            directory.refuse(reason);
+        }
         if (refuse.discardState()) {
             directory.discard();
         }
-        String member = caller == null ? describe(refuse.nodeId()) : "the member at " + caller + ", which calls it,";
-        return new ClusterExistsException(options.data() + " holds no data, but " + member + " already runs in cluster "
-                + refuse.clusterId() + ", which did not begin with this disk");
+        return refusal(reason, caller != null);
+    }
+
+    private ClusterExistsException refusal(String reason, boolean isRecorded) {
+        return new ClusterExistsException(options.data() + " holds no data, but " + reason
+                + (isRecorded
+                        ? ". To join that cluster, list its members. For a new cluster, stop them, and empty the directory"
+                        : ""));
     }
 
     private StoreIdentity form(FormationEffect.Form form, Formatter formatter) {

@@ -20,18 +20,24 @@ final class MemberCertificates {
     private final Set<Long> named = ConcurrentHashMap.newKeySet();
 
     /** Null until they are known. */
-    private volatile List<Long> peers;
+    private List<Long> peers;
+
+    /** It stays true when a member is added, which must then have a name, too. */
+    private volatile boolean haveAllShownNames;
 
     MemberCertificates(TlsFiles files) {
         this.files = files;
     }
 
-    void onPeers(List<Long> nodeIds) {
+    /** These are the other members of the configuration that this node belongs to. */
+    synchronized void onPeers(List<Long> nodeIds) {
         peers = nodeIds;
+        haveAllShownNames |= named.containsAll(peers);
     }
 
-    void onNamed(long nodeId) {
+    synchronized void onNamed(long nodeId) {
         named.add(nodeId);
+        haveAllShownNames |= peers != null && named.containsAll(peers);
     }
 
     /**
@@ -42,10 +48,9 @@ final class MemberCertificates {
      */
     boolean needsName(X509Certificate certificate, long nodeId, boolean isSelfNamed)
             throws CertificateParsingException {
-        List<Long> all = peers;
         return files.requireNodeName()
                 || !canServe(certificate)
-                || isSelfNamed && (named.contains(nodeId) || all != null && named.containsAll(all));
+                || isSelfNamed && (named.contains(nodeId) || haveAllShownNames);
     }
 
     /** The other members could not connect to the holder of any other certificate. */

@@ -233,12 +233,6 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     @Override
     public void stayConnected(Collection<Member> members) {
         List<Member> wanted = List.copyOf(members);
-        if (transportContext.security() != null && !wanted.isEmpty()) {
-            transportContext
-                    .security()
-                    .members()
-                    .onPeers(wanted.stream().map(Member::nodeId).toList());
-        }
         transportContext.onLoop(() -> {
             discovers = false;
             if (!closed) {
@@ -246,6 +240,16 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 links.forEach((peer, link) -> link.setKeepConnected(wanted.contains(peer)));
             }
         });
+    }
+
+    @Override
+    public void onMemberWith(Collection<Member> others) {
+        if (transportContext.security() != null) {
+            transportContext
+                    .security()
+                    .members()
+                    .onPeers(others.stream().map(Member::nodeId).toList());
+        }
     }
 
     /**

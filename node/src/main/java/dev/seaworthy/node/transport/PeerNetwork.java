@@ -20,6 +20,9 @@ public interface PeerNetwork extends Transport, AutoCloseable {
 
     void stayConnected(Collection<Member> members);
 
+    /** This node and these others are now the members. */
+    default void onMemberWith(Collection<Member> others) {}
+
     void discoverMembers();
 
     void follows(long leaderId);

@@ -135,8 +135,16 @@ class ClusterFormationTest {
 
         Throwable refusal =
                 assertThrows(ExecutionException.class, start(1, "", null)::get).getCause();
-        assertTrue(refusal.getMessage().contains("which calls it, already runs in cluster 42"), refusal::getMessage);
-        assertTrue(Directories.isEmpty(data(1)));
+        assertTrue(refusal.getMessage().contains("has called it, already runs in cluster 42"), refusal::getMessage);
+
+        survivor.close();
+        assertEquals(
+                refusal.getMessage(),
+                assertThrows(ExecutionException.class, start(1, "", null)::get)
+                        .getCause()
+                        .getMessage());
+        Directories.delete(data(1));
+        assertEquals(1, start(1, "", null).get().member().nodeId());
     }
 
     @Test

@@ -132,13 +132,14 @@ class TlsTest {
     @Test
     void namesAreRequiredOnceAllMembersHaveShownOne() throws Exception {
         NettyTransport two = transport(TWO, TransportSecurity.tls(namedTwo));
-        two.stayConnected(List.of(ONE));
+        two.onMemberWith(List.of(ONE));
         try (NettyTransport unnamed = calling(new Member(8, 800), TransportSecurity.tls(any), two)) {
             Await.until(() -> unnamed.status().connected() == 1);
         }
         calling(ONE, TransportSecurity.tls(named), two).stayConnected(List.of(TWO));
         Await.until(() -> two.status().accepted() == 2);
 
+        two.onMemberWith(List.of(ONE, new Member(9, 900)));
         awaitTrouble(calling(new Member(9, 900), TransportSecurity.tls(any), two));
         assertEquals(2, two.status().accepted());
     }

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   formation/state    the disk id and the promise, as human-readable text
+ *   formation/refusal  why the node must not form a cluster, if a member of one has called it
  *   formation/data/    the member's data while it is created; its files are then moved up, 'identity' last
  * </pre>
  *
@@ -41,6 +42,7 @@ public final class FormationDirectory implements AutoCloseable {
 
     public static final String FOLDER = "formation";
 
+    private static final String REFUSAL = "refusal";
     private static final String HEADER = "seaworthy formation\nformat 1\n";
     /** The entries that do not count as data. File systems create {@code lost+found} at their root. */
     private static final List<String> IGNORED = List.of(FOLDER, RESTORED, DirectoryLock.FILE, "lost+found");
@@ -167,11 +169,35 @@ public final class FormationDirectory implements AutoCloseable {
         }
     }
 
-    /** Leaves the directory empty. Only for a state without a promise. */
+    /** Why this node must not form a cluster; empty if nothing is recorded. */
+    public Optional<String> refusal() {
+        Path file = stateFile.resolveSibling(REFUSAL);
+        try {
+            return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+        } catch (IOException e) {
+            throw new StoreException(file + " could not be read", e);
+        }
+    }
+
+    /** Records that durably, until the node has joined a cluster. The state must have been written. */
+    public void refuse(String reason) {
+        Path file = stateFile.resolveSibling(REFUSAL);
+        try {
+            Directories.replace(file, (reason + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new StoreException(file + " could not be written", e);
+        }
+    }
+
+    /** Leaves the directory empty, apart from a {@link #refusal}. Only for a state without a promise. */
     public void discard() {
         try {
             deleteMovedFiles(path.resolve(FOLDER).resolve("data"));
-            deleteFolder(path, FOLDER);
+            if (refusal().isPresent()) {
+                Files.deleteIfExists(stateFile);
+            } else {
+                deleteFolder(path, FOLDER);
+            }
             Files.deleteIfExists(path.resolve(DirectoryLock.FILE));
         } catch (IOException e) {
             throw new StoreException(stateFile + " could not be deleted", e);

@@ -22,6 +22,7 @@ public final class AddressFile {
     private static final Logger LOG = LoggerFactory.getLogger(AddressFile.class);
     private static final String NAME = "addresses";
     private static final String ABANDONED = "abandoned-addresses";
+    private static final String CONFIGURED = "configured-addresses";
 
     private final Path file;
     private Map<Long, HostPort> written = Map.of();
@@ -39,33 +40,36 @@ public final class AddressFile {
 
     /**
      * The stored addresses of peers that this node must not call. A node with a new address may run on a copy of a data
-     * directory, whose stored addresses are those of the original cluster. So it gives up all that its configuration
-     * contradicts. They are kept in a second file, because the copy's own records still have them after a restart.
+     * directory, whose stored addresses are those of the original cluster. If the configured address of a peer has
+     * changed, too, it gives up that peer's stored address, and those of the peers that it does not list. They are kept
+     * in a second file, because the copy's own records still have them after a restart. Call it once, at the start.
      *
      * @param configured the addresses of this node and its peers
      */
     public Map<Long, HostPort> abandoned(long self, Map<Long, HostPort> configured) {
-        AddressFile second = new AddressFile(file.getParent(), ABANDONED);
-        TreeMap<Long, HostPort> earlier = second.read();
-        TreeMap<Long, HostPort> abandoned = new TreeMap<>(earlier);
-        TreeMap<Long, HostPort> stored = read();
+        AddressFile ofAbandoned = new AddressFile(file.getParent(), ABANDONED);
+        AddressFile ofConfigured = new AddressFile(file.getParent(), CONFIGURED);
+        ofAbandoned.written = ofAbandoned.read();
+        ofConfigured.written = ofConfigured.read();
+        TreeMap<Long, HostPort> abandoned = new TreeMap<>(ofAbandoned.written);
+        TreeMap<Long, HostPort> left = read();
         HostPort own = configured.get(self);
-        if (own != null && own.port() != 0 && !own.equals(stored.getOrDefault(self, own))) {
-            stored.forEach((node, address) -> {
-                if (node != self && !address.equals(configured.getOrDefault(node, address))) {
-                    abandoned.put(node, address);
-                    LOG.warn(
-                            "node {} has a new address, so it looks for node {} at {}, and not at the stored {}",
-                            self,
-                            node,
-                            configured.get(node),
-                            address);
+        HostPort ownBefore = left.remove(self);
+        if (own != null && own.port() != 0 && ownBefore != null && !own.equals(ownBefore)) {
+            // An entry that is unchanged since the last start is merely out of date.
+            configured.forEach((node, address) -> {
+                if (address.equals(left.get(node)) || address.equals(ofConfigured.written.get(node))) {
+                    left.remove(node);
                 }
             });
+            if (left.keySet().stream().anyMatch(configured::containsKey)) {
+                abandoned.putAll(left);
+                LOG.warn("node {} and its peers have new addresses, so it no longer calls the stored {}", self, left);
+            }
         }
         abandoned.entrySet().removeIf(it -> it.getValue().equals(configured.get(it.getKey())));
-        second.written = earlier;
-        second.write(abandoned);
+        ofAbandoned.write(abandoned);
+        ofConfigured.write(configured);
         return abandoned;
     }
 

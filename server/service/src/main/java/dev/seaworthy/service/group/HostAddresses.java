@@ -67,14 +67,12 @@ public final class HostAddresses {
     }
 
     private void publish() {
-        Map<Long, HostPort> first = new TreeMap<>(learned);
+        Map<Long, HostPort> usable = new TreeMap<>(learned);
+        usable.entrySet().removeAll(abandoned.entrySet());
+        Map<Long, HostPort> first = new TreeMap<>(usable);
         first.putAll(configured);
         Map<Long, HostPort> second = new TreeMap<>(configured);
-        learned.forEach((nodeId, address) -> {
-            if (!address.equals(abandoned.get(nodeId))) {
-                second.put(nodeId, address);
-            }
-        });
+        second.putAll(usable);
         host.addresses(first, second);
     }
 }
