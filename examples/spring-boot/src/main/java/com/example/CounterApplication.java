@@ -28,7 +28,7 @@ public class CounterApplication {
         /** A request that is repeated with the same key is counted once. */
         @PostMapping("/counter")
         long increment(@RequestHeader("Idempotency-Key") Optional<String> key) {
-            return key.map(client::withIdempotencyKey).orElse(client).blocking().increment();
+            return key.map(client::withIdempotencyHeader).orElse(client).blocking().increment();
         }
 
         @GetMapping("/counter")

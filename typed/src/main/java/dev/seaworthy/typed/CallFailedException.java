@@ -12,11 +12,11 @@ public final class CallFailedException extends RuntimeException {
 
     /** Why a call has failed. Later releases may add constants. */
     public enum Reason {
-        /** The method is unknown, or its arguments cannot be sent or read. */
+        /** The arguments cannot be sent or read. */
         INVALID_ARGUMENT(Kind.REFUSED),
         /** The idempotency key belongs to another call. */
         KEY_IN_USE(Kind.REFUSED),
-        /** The service has retired the command, or the cluster lacks a feature that the call needs. */
+        /** The answering code has retired the method or does not have it yet, or the cluster lacks a feature. */
         VERSION(Kind.REFUSED),
         /** The call was made {@linkplain ServiceClient#inTerm in a term} that has ended. */
         OTHER_TERM(Kind.REFUSED),
@@ -24,7 +24,9 @@ public final class CallFailedException extends RuntimeException {
         OTHER_GROUP(Kind.REFUSED),
         /** The rules have thrown an unforeseen exception, or exceeded a limit. */
         BUG(Kind.REFUSED),
-        /** The server has refused the request, for example for its size or its sender. */
+        /**
+         * The server has refused the request, for example for its size, its sender, or a version above the cluster's.
+         */
         REFUSED(Kind.REFUSED),
         /** The call cannot take effect yet, and may be repeated. */
         POSTPONED(Kind.UNAVAILABLE),

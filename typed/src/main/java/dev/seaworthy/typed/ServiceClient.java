@@ -14,6 +14,10 @@ import dev.seaworthy.typed.runtime.Request;
 import dev.seaworthy.typed.runtime.ShardedCaller;
 import dev.seaworthy.typed.runtime.TimerAdministration;
 import dev.seaworthy.typed.runtime.Tracing;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -236,6 +240,22 @@ public final class ServiceClient<S> {
                     "an idempotency key must have 1 to " + Request.KEY_LENGTH_MAX + " characters, not " + key.length());
         }
         return viewWith(new Caller.View(view().term(), view().readsNearest(), key, view().tracing()));
+    }
+
+    /**
+     * The same for the HTTP header {@code Idempotency-Key}, which web servers give with one character for each byte.
+     * The key is the same as at the servers' own HTTP port.
+     *
+     * @throws IllegalArgumentException also if the header is not UTF-8
+     */
+    public ServiceClient<S> withIdempotencyHeader(String header) {
+        try {
+            ByteBuffer bytes = StandardCharsets.ISO_8859_1.newEncoder().encode(CharBuffer.wrap(header));
+            return withIdempotencyKey(
+                    StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("the header Idempotency-Key must be UTF-8", e);
+        }
     }
 
     /** A view with a tracer for its calls, in place of any other. */

@@ -170,11 +170,12 @@ class OwnedKeysTest {
     }
 
     @Test
-    void foreignRowsInTheFirstGroupAreAcceptedOnceTheLastGroupHasHadACommand() {
+    void foreignRowsInTheFirstGroupAreAcceptedOnceTheLastGroupHasARow() {
         IntStream.range(0, 100).forEach(it -> group(1).client(Users.class).touch(1, "user" + it));
-        assertRefused("send any command directly to group 4", () -> users.touch(1, ANN));
+        group(4).client(Users.class).newUuid(ANN);
+        assertRefused("write a row directly to group 4", () -> users.touch(1, ANN));
 
-        group(4).client(Users.class).newId(ANN);
+        group(4).client(Users.class).touch(1, ANN);
         users.touch(1, ANN);
         assertTrue(users.has(ANN));
     }
@@ -183,8 +184,8 @@ class OwnedKeysTest {
     void refusalsHaveTheirReasons() {
         Function<Executable, Reason> reasonOf =
                 call -> assertThrows(CallFailedException.class, call).reason();
-        clientOf(4).withIdempotencyKey("\"k\"").blocking().touch(1, ANN);
-        Users keyed = clientOf(4).withIdempotencyKey("k").blocking();
+        clientOf(4).withIdempotencyHeader("\"\u00c3\u00bc\"").blocking().touch(1, ANN);
+        Users keyed = clientOf(4).withIdempotencyKey("ü").blocking();
         Users ofOtherTerm = clientOf(4).forKey(ANN).inTerm(1).blocking();
 
         assertEquals(Reason.KEY_IN_USE, reasonOf.apply(() -> keyed.touch(2, ANN)));

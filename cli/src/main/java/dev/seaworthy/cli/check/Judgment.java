@@ -34,7 +34,7 @@ record Judgment(
             return judged;
         }
         String reason = "no violation was found, but " + grounds.gap().get()
-                + (rules.requiresCoverage() ? "" : "; --accept-no-success makes that a pass");
+                + (rules.requiresCoverage() ? "" : "; 'check --accept-no-success' makes that a pass");
         return new Judgment(
                 CheckResult.unknown(input.history(), result.algorithm(), result.visited(), reason),
                 level,

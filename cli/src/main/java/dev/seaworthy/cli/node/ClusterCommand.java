@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         description = "Run a cluster on this machine, with one process for each node, until SIGTERM or " + "SIGINT.",
-        footer = "0 stopped by a signal, or the demonstration succeeded; 1 all nodes have ended, there is "
+        footer = "0 stopped by a signal, or the demonstration succeeded; 1 its processes have ended, there is "
                 + "no leader, or something was lost; 2 bad usage; 130 or 143 a signal ended the demonstration.")
 public final class ClusterCommand implements Callable<Integer> {
     private static final int NODES_MAX = 9;
@@ -144,8 +144,7 @@ public final class ClusterCommand implements Callable<Integer> {
                 if (!cluster.process(node).isAlive() && !signalled.get()) {
                     running.remove(node);
                     logsNamed = true;
-                    err.println("seaworthy cluster: node " + node + " has ended, and " + running.size() + " of "
-                            + cluster.clients().size() + " still run; see " + cluster.logOf(node)
+                    err.println("seaworthy cluster: node " + node + " has ended; see " + cluster.logOf(node)
                             + ". To start it again: ./seaworthy node --config "
                             + cluster.logOf(node).resolveSibling(NodeConfigFile.NAME));
                     err.flush();

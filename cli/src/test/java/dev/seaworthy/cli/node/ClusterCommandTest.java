@@ -56,7 +56,7 @@ class ClusterCommandTest {
             ProcessHandle.of(Long.parseLong(firstMatch(out, "node 2 is process (\\d+)")))
                     .orElseThrow()
                     .destroyForcibly();
-            String config = firstMatch(out, "node 2 has ended, and 2 of 3 still run.* --config (\\S+)");
+            String config = firstMatch(out, "node 2 has ended.* --config (\\S+)");
 
             Shell.run("put", "k", "v", "--endpoints", endpoints, "--timeout", "1m")
                     .expect(ExitCode.CLEAN);

@@ -164,10 +164,15 @@ class ServiceHttpTest {
 
             assertEquals(
                     "200 {'id':'9007199254740993','note':null,'price':'0.10','weight':1.5}",
-                    post(url + "echo", "[{'id':'9007199254740993','weight':1.5,'price':0.10}]", "traceparent", "00-1"));
+                    post(
+                            url + "echo",
+                            "[{'id':'9007199254740993','weight':1.5,'price':'0.10'}]",
+                            "traceparent",
+                            "00-1"));
             assertEquals(Set.of("00-1"), traces);
-            assertBegins("400", post(url + "echo", "[{'id':9007199254740993,'weight':1,'price':1}]"));
-            assertBegins("400", post(url + "echo", "[{'id':1,'weight':'12f','price':1}]"));
+            assertBegins("400", post(url + "echo", "[{'id':9007199254740993,'weight':1,'price':'1'}]"));
+            assertBegins("400", post(url + "echo", "[{'id':1,'weight':'12f','price':'1'}]"));
+            assertBegins("400", post(url + "echo", "[{'id':1,'weight':1,'price':0.1}]"));
             assertEquals(
                     "422 {'error':'UnknownException','message':'milk','detail':'milk'}",
                     post(url + "next", "['milk']"));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.core.env.Environment;
 
 /** Recognizes a process in which temporary data does no harm: a test, or an application that runs from its project. */
 final class DevelopmentMode {
@@ -17,8 +18,11 @@ final class DevelopmentMode {
 
     private DevelopmentMode() {}
 
-    static boolean isDetected() {
-        return isInTest() || hasClassesOfAProject(System.getProperty("java.class.path", ""));
+    /** An active profile is meant to have settings, and its name may be mistyped. */
+    static boolean isDetected(Environment environment) {
+        return isInTest()
+                || environment.getActiveProfiles().length == 0
+                        && hasClassesOfAProject(System.getProperty("java.class.path", ""));
     }
 
     private static boolean isInTest() {

@@ -64,7 +64,8 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         }
         RaftServerBuilder server = RaftServer.builder();
         if (properties.isEmpty()
-                && Objects.requireNonNullElseGet(properties.temporary(), DevelopmentMode::isDetected)) {
+                && Objects.requireNonNullElseGet(
+                        properties.temporary(), () -> DevelopmentMode.isDetected(context.getEnvironment()))) {
             // Before the customizers, whose settings must not be replaced.
             temporaryDirectory = Files.createTempDirectory("seaworthy-development-");
             server.nodeId(1).members(Map.of(1L, HostPort.anyLoopback())).directory(temporaryDirectory);
@@ -123,18 +124,28 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         return host;
     }
 
+    /** Has an existing service confirm the number, before any group is created. */
+    private static CompletableFuture<Boolean> confirm(GroupClient hosts, Shards shards) {
+        ShardedCaller caller = new ShardedCaller(shards.router(), shards::group);
+        int last = shards.router().groups();
+        return exists(hosts, 1)
+                .thenCompose(hasFirst -> hasFirst
+                        ? exists(hosts, last)
+                                .thenCompose(hasAll -> hasAll ? caller.confirmAsCreated() : caller.confirm())
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    private static CompletableFuture<Boolean> exists(GroupClient hosts, long groupId) {
+        return hosts.groups(groupId - 1, 1).thenApply(page -> page.stream().anyMatch(it -> it.groupId() == groupId));
+    }
+
     /** Yields the reason if the service has another number of groups. No further group is created then. */
     private CompletableFuture<String> createGroups(GroupServer host, Service<?> service) {
         if (isDestroyed) {
             return CompletableFuture.completedFuture(null);
         }
         Shards shards = host.client().shards(properties.groups());
-        return host.client()
-                .groups(0, 1)
-                .thenCompose(
-                        existing -> existing.isEmpty() || existing.getFirst().groupId() > 1
-                                ? CompletableFuture.completedFuture(false)
-                                : new ShardedCaller(shards.router(), shards::group).confirm())
+        return confirm(host.client(), shards)
                 .thenCompose(_ -> shards.createAll(properties.replicasPerGroup()))
                 .thenCompose(_ -> ServiceClient.of(service.type(), shards).assignGroups())
                 .<String>thenApply(_ -> null)
@@ -233,8 +244,7 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
     /** Boot 4 has the probes by default, even without a web server that could serve them. */
     private static boolean isReachable(Environment environment) {
         return environment.containsProperty("local.server.port")
-                || environment.containsProperty("local.management.port")
-                || environment.getProperty("management.endpoint.health.probes.enabled", Boolean.class, false);
+                || environment.containsProperty("local.management.port");
     }
 
     @Override

@@ -167,7 +167,8 @@ class StarterTest {
 
     @Test
     void haltFailsTheProbes() throws Exception {
-        try (var app = run(List.of(ClinicApplication.class, FailingDisk.class), PROBES)) {
+        try (var app =
+                run(List.of(ClinicApplication.class, FailingDisk.class), PROBES, "--local.management.port=8081")) {
             halt(app);
             assertEquals(List.of("DOWN", "OUT_OF_SERVICE", "DOWN"), health(app));
             assertTrue(
@@ -193,7 +194,7 @@ class StarterTest {
     void haltClosesAnApplicationWhoseProbeHasNoPort() throws Exception {
         var builder = builder(List.of(ClinicApplication.class, FailingDisk.class))
                 .initializers(it -> it.getBeanFactory().registerSingleton("livenessStateHealthIndicator", "of Boot 4"));
-        try (var app = builder.run()) {
+        try (var app = builder.run(PROBES)) {
             CountDownLatch closed = new CountDownLatch(1);
             app.addApplicationListener(event -> {
                 if (event instanceof ContextClosedEvent) {

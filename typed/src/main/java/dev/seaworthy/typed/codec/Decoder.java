@@ -29,19 +29,36 @@ public final class Decoder {
         T readFrom(Decoder in) throws IOException;
     }
 
+    /** Where a document comes from, which decides the forms that it may have besides that of the {@link Encoder}. */
+    public enum Source {
+        /** A row, which a person may have edited. */
+        ROW,
+        /** A call. Its sender may be JavaScript, which has rounded any decimal that it sends as a number. */
+        CALL,
+        /** A command that every replica runs, and that all releases must therefore read alike. */
+        REPLICATED_COMMAND
+    }
+
     private final JsonParser json;
+    private final Source source;
     private final int version;
     private int depth;
 
-    private Decoder(JsonParser json, int version) {
+    private Decoder(JsonParser json, int version, Source source) {
+        this.source = source;
         this.json = json;
         this.version = version;
     }
 
     /** @param name for errors */
     public static <T> T decode(String name, byte[] bytes, int version, Content<T> content) {
+        return decode(name, bytes, version, Source.ROW, content);
+    }
+
+    /** The same for another source. */
+    public static <T> T decode(String name, byte[] bytes, int version, Source source, Content<T> content) {
         try (JsonParser json = parserOf(bytes)) {
-            Decoder in = new Decoder(json, version).next();
+            Decoder in = new Decoder(json, version, source).next();
             T value = content.readFrom(in);
             in.next().expect(null, "one JSON document");
             return value;
@@ -119,6 +136,10 @@ public final class Decoder {
 
     public JsonParser json() {
         return json;
+    }
+
+    Source source() {
+        return source;
     }
 
     public int version() {

@@ -78,7 +78,9 @@ final class RecordCodec implements Codec {
         }
         for (Component component : components.values()) {
             if (values[component.position()] == null && component.accessor() != null) {
-                if (component.since() == 1 && !(component.codec() instanceof OptionalCodec)) {
+                boolean isOptional =
+                        component.codec() instanceof OptionalCodec && in.source() != Decoder.Source.REPLICATED_COMMAND;
+                if (component.since() == 1 && !isOptional) {
                     throw new InvalidValueException("is missing").in(component.name());
                 }
                 values[component.position()] = component.codec().empty();

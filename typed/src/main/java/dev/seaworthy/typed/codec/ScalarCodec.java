@@ -2,6 +2,7 @@ package dev.seaworthy.typed.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.seaworthy.typed.codec.Decoder.Source;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -63,7 +64,10 @@ record ScalarCodec(Class<?> type, Object empty, Writer writer, Decoder.Content<?
                 type,
                 empty,
                 (json, it) -> json.writeString(bounded(bounded(it).toString())),
-                in -> bounded(parse.apply(bounded(isNumber(type, in) ? in.json().getText() : in.text()))));
+                in -> bounded(parse.apply(bounded(
+                        in.source() == Source.ROW && isNumber(type, in)
+                                ? in.json().getText()
+                                : in.text()))));
     }
 
     private static boolean isNumber(Class<?> type, Decoder in) {
@@ -73,7 +77,9 @@ record ScalarCodec(Class<?> type, Object empty, Writer writer, Decoder.Content<?
 
     /** JavaScript can pass a large number only as a string. */
     private static Long readLong(Decoder in) throws IOException {
-        return in.isAt(JsonToken.VALUE_STRING) && WHOLE.matcher(in.text()).matches()
+        return in.source() != Source.REPLICATED_COMMAND
+                        && in.isAt(JsonToken.VALUE_STRING)
+                        && WHOLE.matcher(in.text()).matches()
                 ? Long.valueOf(in.text())
                 : Long.valueOf(in.integer().getLongValue());
     }
@@ -81,7 +87,9 @@ record ScalarCodec(Class<?> type, Object empty, Writer writer, Decoder.Content<?
     /** {@link Double#valueOf} would also read the literals of Java, such as {@code 12f}. */
     private static Double readDouble(Decoder in) throws IOException {
         String text = String.valueOf(in.json().getText());
-        if (!isNumber(Double.class, in) && !DECIMAL.matcher(text).matches()) {
+        if (in.source() != Source.REPLICATED_COMMAND
+                && !isNumber(Double.class, in)
+                && !DECIMAL.matcher(text).matches()) {
             throw new NumberFormatException(text);
         }
         return Double.valueOf(text);

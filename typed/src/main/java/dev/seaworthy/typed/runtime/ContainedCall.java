@@ -118,11 +118,11 @@ final class ContainedCall {
             }
             // That is the caller's mistake.
             if (definition.retiredCommands.contains(Decoder.firstStringOf(request))) {
-                return refusal(state, Reply.RETIRED, "the service has retired this command: upgrade the client");
+                return refusal(state, Reply.OTHER_VERSION, "the service has retired this command: upgrade the client");
             }
             return refusal(
                     state,
-                    Reply.INVALID,
+                    method.isEmpty() && !Decoder.firstStringOf(request).isEmpty() ? Reply.OTHER_VERSION : Reply.INVALID,
                     e.getMessage() + (e.getCause() == null ? "" : ": " + Failures.describe(e.getCause())));
         }
         Principal client = decoded.onBehalfOf();

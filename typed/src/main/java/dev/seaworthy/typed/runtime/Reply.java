@@ -31,8 +31,8 @@ public record Reply(long position, String status, Object result, Exception failu
     /** Refused because the request cannot be read. */
     static final String INVALID = "-invalid";
 
-    /** Refused because the command is retired. */
-    static final String RETIRED = "-retired";
+    /** Refused because the method is retired, or unknown to this code. */
+    static final String OTHER_VERSION = "-version";
 
     /** Refused for its {@link Request#term}. */
     static final String OTHER_TERM = "-term";
@@ -146,7 +146,7 @@ public record Reply(long position, String status, Object result, Exception failu
 
     /** Whether a call with this status has failed for good, other than by its idempotency key. */
     static boolean isRefusal(String status) {
-        return List.of(REFUSED, INVALID, RETIRED, OTHER_TERM, OTHER_GROUP, DENIED)
+        return List.of(REFUSED, INVALID, OTHER_VERSION, OTHER_TERM, OTHER_GROUP, DENIED)
                 .contains(status);
     }
 
@@ -155,7 +155,7 @@ public record Reply(long position, String status, Object result, Exception failu
             case REFUSED -> Reason.BUG;
             case INVALID -> Reason.INVALID_ARGUMENT;
             case KEY_IN_USE -> Reason.KEY_IN_USE;
-            case RETIRED, TOO_EARLY -> Reason.VERSION;
+            case OTHER_VERSION, TOO_EARLY -> Reason.VERSION;
             case OTHER_TERM -> Reason.OTHER_TERM;
             case OTHER_GROUP -> Reason.OTHER_GROUP;
             case TEMPORARY -> Reason.POSTPONED;

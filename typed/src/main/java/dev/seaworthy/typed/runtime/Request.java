@@ -150,12 +150,12 @@ public record Request(
 
     /** @param kind the only one that is known; a timer may also be a command */
     public static Request decode(Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version) {
-        return decode(contract, kind, bytes, version, /* allowsOptions= */ true);
+        return decode(contract, kind, bytes, version, Decoder.Source.CALL);
     }
 
     /** The same for a command that every replica runs. One of release 0.5.0 must refuse it in the same words. */
     static Request decodeReplicated(Contract contract, byte[] bytes, int version) {
-        return decode(contract, ServiceMethod.Kind.COMMAND, bytes, version, /* allowsOptions= */ false);
+        return decode(contract, ServiceMethod.Kind.COMMAND, bytes, version, Decoder.Source.REPLICATED_COMMAND);
     }
 
     /** Whether a refusal has the words of a cluster that knows neither idempotency keys nor headers. */
@@ -164,8 +164,9 @@ public record Request(
     }
 
     private static Request decode(
-            Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version, boolean allowsOptions) {
-        return Decoder.decode("the request", bytes, version, in -> {
+            Contract contract, ServiceMethod.Kind kind, byte[] bytes, int version, Decoder.Source source) {
+        boolean allowsOptions = source == Decoder.Source.CALL;
+        return Decoder.decode("the request", bytes, version, source, in -> {
             in.expect(JsonToken.START_ARRAY, FORM);
             ServiceMethod method = contract.methods()
                     .get(in.next().expect(JsonToken.VALUE_STRING, FORM).getText());

@@ -21,6 +21,10 @@ public interface ShardAdministration {
     @Query
     Verdict $hasGroups(int groups, int lastUsed);
 
+    /** Whether this group has stored its place, or has a row in a table of the service. */
+    @Query
+    boolean $isUsed();
+
     /** The number of groups; 0 if this group does not know it. */
     @Query
     int $groups();
@@ -28,7 +32,8 @@ public interface ShardAdministration {
     /**
      * Gives this group its place; that of group 1 comes first. Throws a {@code RejectedException} if it has another.
      *
-     * @param lastUsed the highest of the groups that has had a command, or 0 if the caller has not asked them
+     * @param lastUsed the highest of the groups that {@linkplain #$isUsed is used}, or 0 if the caller has not asked
+     *     them
      */
     Verdict $assign(long groupId, int groups, int lastUsed);
 }

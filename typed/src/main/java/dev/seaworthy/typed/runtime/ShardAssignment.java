@@ -28,6 +28,12 @@ record ShardAssignment(Definition definition, OpenTransaction tx) implements Sha
     }
 
     @Override
+    public boolean $isUsed() {
+        return tx.keys.shard() != null
+                || definition.tables().stream().anyMatch(it -> sample(it).divisor() != 0);
+    }
+
+    @Override
     public Verdict $hasGroups(int groups, int lastUsed) {
         return judge(1, groups, lastUsed);
     }
@@ -74,7 +80,7 @@ record ShardAssignment(Definition definition, OpenTransaction tx) implements Sha
             return Verdict.UNDECIDED;
         } else if (foreign.stream().anyMatch(it -> it.fits(lastUsed))) {
             throw new RejectedException(KeyGuard.mismatch(new Shard(1, lastUsed), claimed)
-                    + ". If the other groups are only still empty, send any command directly to group " + groups);
+                    + ". If the other groups are only still empty, write a row directly to group " + groups);
         }
         return Verdict.POSSIBLE;
     }

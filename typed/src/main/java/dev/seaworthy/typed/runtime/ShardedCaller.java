@@ -100,7 +100,16 @@ public final class ShardedCaller {
         });
     }
 
-    /** The same without a change, for a client that only reads. Yields false also if no number is stored yet. */
+    /** The same for a caller that has created all groups in an earlier run, so that empty ones are no evidence. */
+    public CompletableFuture<Boolean> confirmAsCreated() {
+        return send(1, invocation("$assign", 1L, router.groups(), router.groups()))
+                .thenApply(Objects::nonNull);
+    }
+
+    /**
+     * Like {@link #confirm} without a change, for a client that only reads. Yields false also if no number is stored
+     * yet.
+     */
     public CompletableFuture<Boolean> check() {
         if (isConfirmed) {
             return CompletableFuture.completedFuture(true);
@@ -152,12 +161,14 @@ public final class ShardedCaller {
             return CompletableFuture.completedFuture(1);
         }
         Caller group = Caller.of(ADMINISTRATION, groups.apply(groupId));
-        return group.send(invocation("$groups"))
-                .handle((_, failure) -> {
+        return group.send(invocation("$isUsed"))
+                .handle((isUsed, failure) -> {
                     if (failure instanceof CallFailedException e && e.kind() != Kind.REFUSED) {
                         throw notConfirmed(groupId, e);
                     }
-                    return group.position().get() > 0;
+                    return failure == null
+                            ? isUsed.equals(true)
+                            : group.position().get() > 0;
                 })
                 .thenCompose(isUsed -> isUsed ? CompletableFuture.completedFuture(groupId) : lastUsedUpTo(groupId - 1));
     }

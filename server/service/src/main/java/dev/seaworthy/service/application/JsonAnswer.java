@@ -78,7 +78,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
         }
         String status = head.group(1);
         String content = reply.substring(head.end(), reply.length() - 1);
-        if (List.of("-refused", "-invalid").contains(status)
+        if (List.of("-refused", "-invalid", "-version").contains(status)
                 && TOO_OLD.matcher(content).matches()) {
             return Kind.UNSUPPORTED.because(
                     "this needs release 0.6.0 on all replicas, and for a command a cluster that has"
@@ -97,7 +97,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
                 case "-later", "-early", "-held" -> Kind.UNAVAILABLE;
                 case "-invalid" -> Kind.INVALID;
                 case "-denied" -> Kind.DENIED;
-                case "-retired" -> Kind.NOT_FOUND;
+                case "-version" -> Kind.NOT_FOUND;
                 case "-group" -> Kind.OTHER_GROUP;
                 default -> Kind.FAILED;
             };

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /** How long a stream of HTTP/2 lasts, in virtual time. */
 class Http2TransportTest {
     private static final String EMPTY_SETTINGS = "000000" + "04" + "00" + "00000000";
-    /** The whole request {@code GET http:/} on stream 1. */
-    private static final String GET = "000003" + "01" + "05" + "00000001" + "828684";
+    /** The whole request {@code GET http:/index.html} on stream 1. */
+    private static final String GET = "000003" + "01" + "05" + "00000001" + "828685";
     /** Lets the server send another 64 KiB on the connection and on stream 1. */
     private static final String WINDOW_UPDATES =
             "000004" + "08" + "00" + "00000000" + "00010000" + "000004" + "08" + "00" + "00000001" + "00010000";

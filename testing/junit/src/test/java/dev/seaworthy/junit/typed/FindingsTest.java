@@ -27,6 +27,7 @@ class FindingsTest {
 
     private final AtomicReference<ServiceSimulation<Ids>> running = new AtomicReference<>();
     private final ServiceSimulation<Ids> finding = ServiceSimulation.of(Service.of(Ids.class, Rules::new))
+            .acceptingNoSuccess()
             .calls((ids, turn) -> {
                 List.of("b", "a").forEach(running.get().findings);
                 ids.next();
