@@ -172,7 +172,8 @@ public final class ClusterFormation {
     private ClusterExistsException refusal(String reason, boolean isRecorded) {
         return new ClusterExistsException(options.data() + " holds no data, but " + reason
                 + (isRecorded
-                        ? ". To join that cluster, list its members. For a new cluster, stop them, and empty the directory"
+                        ? ". To join that cluster, list its members. For a new cluster, stop them,"
+                                + " and empty the directory"
                         : ""));
     }
 
