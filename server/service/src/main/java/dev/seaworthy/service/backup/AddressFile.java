@@ -26,6 +26,7 @@ public final class AddressFile {
 
     private final Path file;
     private Map<Long, HostPort> written = Map.of();
+    private Runnable writeOthers = () -> {};
     /** The last failure to write, which is not logged again. */
     private String lastLoggedFailure = "";
 
@@ -68,8 +69,11 @@ public final class AddressFile {
             }
         }
         abandoned.entrySet().removeIf(it -> it.getValue().equals(configured.get(it.getKey())));
-        ofAbandoned.write(abandoned);
-        ofConfigured.write(configured);
+        // The directory is not locked yet, and may turn out to be another's.
+        writeOthers = () -> {
+            ofAbandoned.write(abandoned);
+            ofConfigured.write(configured);
+        };
         return abandoned;
     }
 
@@ -92,8 +96,9 @@ public final class AddressFile {
         return addresses;
     }
 
-    /** Rewrites the file if the addresses have changed. */
+    /** Rewrites the file if the addresses have changed, after the files of {@link #abandoned}. */
     public void write(Map<Long, HostPort> addresses) {
+        writeOthers.run();
         if (addresses.equals(written)) {
             return;
         }
