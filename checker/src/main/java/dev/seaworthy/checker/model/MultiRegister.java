@@ -70,11 +70,10 @@ final class MultiRegister implements KeyedModel<ValueMap>, Analysis.Source, Anal
         for (Operation operation : operations) {
             for (var part : MicroOperation.allOf(operation)) {
                 List<Object> register = Arrays.asList(operation.key(), MicroOperation.key(part));
-                if (!MicroOperation.value(part).equals(0L)) {
-                    continue;
-                } else if (isWrite(part)) {
+                boolean isZero = MicroOperation.value(part).equals(0L);
+                if (isZero && isWrite(part)) {
                     firstWrites.merge(register, operation.invocation(), Math::min);
-                } else if (operation.isOk()) {
+                } else if (isZero && operation.isOk()) {
                     firstReads.merge(register, operation.completion(), Math::min);
                 }
             }
