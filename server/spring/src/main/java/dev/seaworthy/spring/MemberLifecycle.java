@@ -94,7 +94,8 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
 
     GroupServer startHost(Service<?> service, Stream<GroupServerCustomizer> customizers) throws IOException {
         if (relayNames().isEmpty()) {
-            listenerOf(() -> Relay.of(service).on((GroupClient) null));
+            // Only checks the handlers, as for a member.
+            listenerOf(() -> Relay.of(service).on(_ -> null, null));
         }
         GroupServerBuilder server = GroupServer.builder();
         customizers.forEach(it -> it.customize(server));

@@ -273,6 +273,10 @@ class StarterTest {
     @Test
     void missingBeansAreNamed() throws IOException {
         assertFails("exactly one Service bean", List.of(WithoutActuator.class));
+        assertFails(
+                "confirmations has no handler.*Declare a Relay bean",
+                List.of(WithoutActuator.class, WithoutRelay.class),
+                member("groups=2", "client-address=127.0.0.1:0"));
         // This fails before the member opens a port, or waits for the other one.
         try (var own = new ServerSocket(0);
                 var other = new ServerSocket(0)) {
