@@ -42,7 +42,7 @@ class CounterApplicationTest {
             assertEquals(1, ((Counter) client.inGroup(2).blocking()).increment());
             assertEquals(200, host.health("readiness"));
             String metrics = host.get("/actuator/prometheus").body();
-            assertTrue(metrics.lines().anyMatch(it -> it.matches("etcd_.*region=\"west\".*")), metrics);
+            assertTrue(metrics.lines().anyMatch(it -> it.matches("seaworthy_host_.*region=\"west\".*")), metrics);
         }
     }
 }
