@@ -152,6 +152,8 @@ public final class ClientPort {
             }
             call.start().at(this, reply -> {
                 request.answered();
+                // A group is idle from the end of its last request, which may have waited for a lost message.
+                network.cluster.onActivity(call.groupId());
                 open.remove(number);
                 network.cluster.trace(
                         node(),

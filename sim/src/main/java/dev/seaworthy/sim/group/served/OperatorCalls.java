@@ -167,6 +167,7 @@ public record OperatorCalls(ClientNetwork network) {
             network.cluster.onActivity(CATALOG);
             CatalogHistory.Period period = network.catalog().begin();
             start.at(port, reply -> {
+                network.cluster.onActivity(CATALOG);
                 if (reply instanceof GroupReply.Done<T> answer) {
                     check.of(answer.value(), period, port.node())
                             .ifPresent(code -> port.report(
