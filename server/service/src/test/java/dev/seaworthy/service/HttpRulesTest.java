@@ -78,11 +78,12 @@ class HttpRulesTest {
                 "200", servers.address(1), post("HTTP://[::1]:2379/v3/kv/range?a", CLOSE, "{\"key\":\"YQ==\"}"));
         for (HostPort port : bothPorts()) {
             assertOnlyStatus("200", port, VERSION.replace("/version", "https://x/livez?verbose"));
-            // The path is /, where the port for clients has its page.
-            assertOnlyStatus(
-                    port.equals(servers.address(1)) ? "200" : "404",
-                    port,
-                    VERSION.replace("/version", "http://x?/nothing"));
+            // The path is /, where only the port for clients has a page.
+            if (port.equals(servers.address(1))) {
+                assertOnlyStatus("200", port, VERSION.replace("/version", "http://x?/nothing"));
+            } else {
+                assertOnlyStatus("404", port, VERSION.replace("/version", "http://x?/livez"));
+            }
         }
     }
 
