@@ -180,6 +180,17 @@ class OwnedKeysTest {
         assertTrue(users.has(ANN));
     }
 
+    /** As when the backup of a member has replaced group 1 of a new service. */
+    @Test
+    void groupsThatHaveOnlyStoredTheirPlaceDoNotConfirmTheNumber() {
+        clientOf(4).assignGroups().join();
+        groups.remove(1L);
+        IntStream.range(0, 100).forEach(it -> group(1).client(Users.class).touch(1, "user" + it));
+
+        assertRefused(
+                "has 1 groups, not 4", () -> clientOf(4).inGroup(1).blocking().copy(ANN, ANN));
+    }
+
     @Test
     void refusalsHaveTheirReasons() {
         Function<Executable, Reason> reasonOf =

@@ -1,6 +1,5 @@
 package dev.seaworthy.spring;
 
-import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.Shards;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.node.HostListener;
@@ -125,28 +124,18 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
         return host;
     }
 
-    /** Has an existing service confirm the number, before any group is created. */
-    private static CompletableFuture<Boolean> confirm(GroupClient hosts, Shards shards) {
-        ShardedCaller caller = new ShardedCaller(shards.router(), shards::group);
-        int last = shards.router().groups();
-        return exists(hosts, 1)
-                .thenCompose(hasFirst -> hasFirst
-                        ? exists(hosts, last)
-                                .thenCompose(hasAll -> hasAll ? caller.confirmAsCreated() : caller.confirm())
-                        : CompletableFuture.completedFuture(false));
-    }
-
-    private static CompletableFuture<Boolean> exists(GroupClient hosts, long groupId) {
-        return hosts.groups(groupId - 1, 1).thenApply(page -> page.stream().anyMatch(it -> it.groupId() == groupId));
-    }
-
     /** Yields the reason if the service has another number of groups. No further group is created then. */
     private CompletableFuture<String> createGroups(GroupServer host, Service<?> service) {
         if (isDestroyed) {
             return CompletableFuture.completedFuture(null);
         }
         Shards shards = host.client().shards(properties.groups());
-        return confirm(host.client(), shards)
+        return host.client()
+                .groups(0, 1)
+                .thenCompose(
+                        existing -> existing.isEmpty() || existing.getFirst().groupId() > 1
+                                ? CompletableFuture.completedFuture(false)
+                                : new ShardedCaller(shards.router(), shards::group).confirm())
                 .thenCompose(_ -> shards.createAll(properties.replicasPerGroup()))
                 .thenCompose(_ -> ServiceClient.of(service.type(), shards).assignGroups())
                 .<String>thenApply(_ -> null)

@@ -402,6 +402,8 @@ class StarterTest {
             sole.createAll(1).join();
             Clinic unrouted = ServiceClient.of(Clinic.class, sole.group(1)).blocking();
             List.of("Ada", "Bo", "Cy").forEach(unrouted::book);
+            // As by a program whose calls were then refused.
+            host.client().shards(2).createAll(1).join();
         }
         IntFunction<ConfigurableApplicationContext> start = groups -> run(
                 List.of(ClinicApplication.class),
@@ -411,13 +413,15 @@ class StarterTest {
                 "--seaworthy.client-address=127.0.0.1:0",
                 "--seaworthy.directory=" + data);
 
-        Throwable refusal = assertThrows(RuntimeException.class, () -> start.apply(4));
-        String reason = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
-        assertTrue(reason.contains("has 1 groups, not 4"), reason);
+        for (int groups : List.of(4, 2)) {
+            Throwable refusal = assertThrows(RuntimeException.class, () -> start.apply(groups));
+            String reason = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+            assertTrue(reason.contains("has 1 groups, not " + groups), reason);
+        }
         try (var app = start.apply(1)) {
             assertEquals(List.of(2L), app.getBean(Clinic.class).visitsOf("Bo"));
             assertEquals(
-                    1,
+                    2,
                     app.getBean(GroupServer.class).client().groups(0, 9).join().size());
         }
     }

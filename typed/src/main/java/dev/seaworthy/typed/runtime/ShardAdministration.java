@@ -21,7 +21,7 @@ public interface ShardAdministration {
     @Query
     Verdict $hasGroups(int groups, int lastUsed);
 
-    /** Whether this group has stored its place, or has a row in a table of the service. */
+    /** Whether this group has a row in a table of the service. */
     @Query
     boolean $isUsed();
 

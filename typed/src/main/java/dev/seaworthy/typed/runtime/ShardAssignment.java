@@ -29,8 +29,7 @@ record ShardAssignment(Definition definition, OpenTransaction tx) implements Sha
 
     @Override
     public boolean $isUsed() {
-        return tx.keys.shard() != null
-                || definition.tables().stream().anyMatch(it -> sample(it).divisor() != 0);
+        return definition.tables().stream().anyMatch(it -> sample(it).divisor() != 0);
     }
 
     @Override

@@ -100,12 +100,6 @@ public final class ShardedCaller {
         });
     }
 
-    /** The same for a caller that has created all groups in an earlier run, so that empty ones are no evidence. */
-    public CompletableFuture<Boolean> confirmAsCreated() {
-        return send(1, invocation("$assign", 1L, router.groups(), router.groups()))
-                .thenApply(Objects::nonNull);
-    }
-
     /**
      * Like {@link #confirm} without a change, for a client that only reads. Yields false also if no number is stored
      * yet.
