@@ -74,7 +74,7 @@ public final class ServiceClient<S> {
      * @throws IllegalArgumentException if {@link Service#of} would refuse the interface
      */
     public static <S> ServiceClient<S> of(Class<S> type, Shards shards) {
-        return of(type, Objects.requireNonNull(shards, "shards").router(), shards::group);
+        return of(type, Objects.requireNonNull(shards, "shards").router(), shards.client()::group);
     }
 
     /**
@@ -91,7 +91,12 @@ public final class ServiceClient<S> {
         return of(type, hosts.shards(groups));
     }
 
-    /** The same for groups that are reached through these handles, such as those of a simulation. */
+    /**
+     * The same for groups that are reached through these handles, such as those of a simulation.
+     *
+     * @param groups is also asked for the ids after the last group, to find rows that the number would hide. It may
+     *     throw or return null for those
+     */
     public static <S> ServiceClient<S> of(
             Class<S> type, KeyRouter router, LongFunction<? extends StateMachineHandle> groups) {
         return new ServiceClient<>(type, Caller.of(Contract.of(type), null), new ShardedCaller(router, groups));

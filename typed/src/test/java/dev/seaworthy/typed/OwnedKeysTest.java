@@ -7,15 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.typed.CallFailedException.Reason;
 import dev.seaworthy.typed.runtime.MemoryMachine;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +109,7 @@ class OwnedKeysTest {
     }
 
     private final Map<Long, Driver> groups = new HashMap<>();
+    private final Map<Long, StateMachineHandle> others = new HashMap<>();
     private final Users users = clientOf(4).blocking();
 
     private Driver group(long id) {
@@ -113,7 +121,24 @@ class OwnedKeysTest {
     }
 
     private ServiceClient<Users> clientOf(int count) {
-        return ServiceClient.of(Users.class, new KeyRouter(count), this::group);
+        return ServiceClient.of(
+                Users.class,
+                new KeyRouter(count),
+                id -> id <= count ? group(id) : others.getOrDefault(id, groups.get(id)));
+    }
+
+    /** Creates groups, and routes as release 0.6.0 has: in the same way, but without recording the number. */
+    private void routeAsEarlierRelease(int count, List<String> names, BiConsumer<Users, String> call) {
+        LongStream.rangeClosed(1, count).forEach(this::group);
+        names.forEach(it -> call.accept(group(new KeyRouter(count).groupOf(it)).client(Users.class), it));
+    }
+
+    private static List<String> namesIn(int count, long groupId, int names) {
+        return IntStream.range(0, 10_000)
+                .mapToObj(it -> "user" + it)
+                .filter(it -> new KeyRouter(count).groupOf(it) == groupId)
+                .limit(names)
+                .toList();
     }
 
     private static void assertRefused(String reason, Executable call) {
@@ -167,6 +192,105 @@ class OwnedKeysTest {
 
         clientOf(count).blocking().touch(1, ANN);
         names.forEach(it -> assertTrue(clientOf(count).blocking().has(it)));
+    }
+
+    /** Whichever groups have the few rows, no other number may hide one of them. */
+    @ParameterizedTest
+    @CsvSource({"8, 4", "8, 1", "4, 3", "100, 50", "4, 8", "3, 4"})
+    void fewRowsOfAnEarlierReleaseAreNeverHidden(int count, int other) {
+        for (int first = 0; first < 30; first++) {
+            groups.clear();
+            List<String> names = IntStream.rangeClosed(first, first + first % 3)
+                    .mapToObj(it -> "user" + it)
+                    .toList();
+            routeAsEarlierRelease(count, names, (group, name) -> group.touch(1, name));
+            if (names.stream().anyMatch(it -> new KeyRouter(count).groupOf(it) != new KeyRouter(other).groupOf(it))) {
+                assertRefused(
+                        "groups, not " + other, () -> clientOf(other).blocking().has(ANN));
+                assertRefused(
+                        "groups, not " + other, () -> clientOf(other).blocking().touch(1, ANN));
+            }
+            clientOf(count).blocking().touch(1, ANN);
+            names.forEach(it -> assertTrue(clientOf(count).blocking().has(it)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 8})
+    void usedGroupsShowTheNumberIfNoTableIsKeyedLikeTheCalls(int other) {
+        List<String> names = IntStream.range(0, 40).mapToObj(it -> "user" + it).toList();
+        routeAsEarlierRelease(4, names, (group, name) -> group.copy(name, name.hashCode() % 997 + "th copy"));
+
+        assertRefused(
+                "has 4 groups, not " + other, () -> clientOf(other).blocking().touch(1, ANN));
+        users.touch(1, ANN);
+    }
+
+    @Test
+    void furtherGroupOfTheSameServiceIsIgnoredIfTheClientIsNotGivenIt() {
+        group(5).client(Users.class).touch(1, ANN);
+        assertRefused("If the further groups belong to something else", () -> users.touch(1, ANN));
+
+        ServiceClient.of(Users.class, FOUR, id -> group(Objects.checkIndex(id - 1, 4) + 1))
+                .assignGroups()
+                .join();
+        users.touch(1, ANN);
+    }
+
+    @Test
+    void furtherGroupIsIgnoredIfManyKeysShowTheNumber() {
+        routeAsEarlierRelease(4, namesIn(4, 3, 20), (group, name) -> group.touch(1, name));
+        namesIn(4, 1, 20).forEach(it -> group(5).client(Users.class).touch(1, it));
+        users.touch(1, ANN);
+    }
+
+    interface Visits {
+        void visit(String name);
+    }
+
+    record VisitRules(Transaction tx) implements Visits {
+        static final Table<String, String> VISITS = Table.of("visits", String.class, String.class);
+
+        @Override
+        public void visit(String name) {
+            tx.put(VISITS, name, name);
+        }
+    }
+
+    @Test
+    void furtherGroupOfAnotherServiceIsIgnored() {
+        Driver other = new Driver(Service.of(Visits.class, VisitRules::new).inMemory());
+        other.client(Visits.class).visit(ANN);
+        others.put(5L, other);
+        users.touch(1, ANN);
+    }
+
+    @Test
+    void furtherGroupWithAStateMachineOfBytesIsIgnored() {
+        others.put(5L, answering(() -> CompletableFuture.completedFuture(new byte[] {42})));
+        users.touch(1, ANN);
+    }
+
+    @Test
+    void numberIsNotStoredWhileAFurtherGroupIsDown() {
+        others.put(
+                5L,
+                answering(() -> CompletableFuture.failedFuture(
+                        new CallFailedException(Reason.UNAVAILABLE, "no leader", null))));
+        assertEquals(
+                StateMachineException.Kind.UNAVAILABLE,
+                assertThrows(CallFailedException.class, () -> users.touch(1, ANN))
+                        .kind());
+
+        others.clear();
+        users.touch(1, ANN);
+    }
+
+    private static StateMachineHandle answering(Supplier<CompletableFuture<byte[]>> answer) {
+        return (StateMachineHandle) Proxy.newProxyInstance(
+                StateMachineHandle.class.getClassLoader(),
+                new Class<?>[] {StateMachineHandle.class},
+                (_, _, _) -> answer.get());
     }
 
     @Test

@@ -8,7 +8,10 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.Shards;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.service.EmbeddedGroupCluster;
+import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Relay;
@@ -17,6 +20,8 @@ import dev.seaworthy.typed.ServiceClient;
 import dev.seaworthy.typed.Table;
 import dev.seaworthy.typed.TableAccess;
 import dev.seaworthy.typed.Transaction;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +131,50 @@ class ShardsTest {
         assertThrows(IllegalStateException.class, stock::position);
         assertThrows(IllegalStateException.class, () -> stock.inTerm(1));
         assertThrows(IllegalArgumentException.class, () -> stock.inGroup(GROUPS + 1));
+    }
+
+    @Test
+    void rowInAFurtherGroupIsFoundAndAStateMachineOfBytesIsIgnored(@TempDir Path folder) throws Exception {
+        StateMachine foreign = new Zeros();
+        try (EmbeddedGroupCluster own = EmbeddedGroupCluster.start(
+                folder, 1, (_, it) -> it.stateMachines(group -> group == 5 ? foreign : Rules.SERVICE.inMemory()))) {
+            GroupClient hosts = own.server(1).client();
+            hosts.shards(5).createAll(1).join();
+            String item = IntStream.range(0, 99)
+                    .mapToObj(it -> "item" + it)
+                    .filter(it -> new KeyRouter(4).groupOf(it) == 4)
+                    .findFirst()
+                    .orElseThrow();
+            ServiceClient.of(Stock.class, hosts.group(4)).blocking().add(item, 1);
+
+            Stock ofTwo = ServiceClient.of(Stock.class, hosts.shards(2)).blocking();
+            String refusal = assertThrows(CallFailedException.class, () -> ofTwo.add(item, 1))
+                    .getMessage();
+            assertTrue(refusal.contains("has 4 groups, not 2"), refusal);
+            assertEquals(
+                    2, ServiceClient.of(Stock.class, hosts.shards(4)).blocking().add(item, 1));
+        }
+    }
+
+    /** Its queries are numbers, so it throws for that of a service. */
+    private static final class Zeros implements StateMachine {
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            return command;
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            return _ -> {};
+        }
+
+        @Override
+        public void restore(InputStream in) {}
+
+        @Override
+        public byte[] query(byte[] query) {
+            return new byte[Integer.parseInt(new String(query, StandardCharsets.UTF_8))];
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.seaworthy.client;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.zip.CRC32;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Maps keys to the groups 1 to {@code groups}. The group of a key is {@code 1 + crc32(text) % groups}, with the
@@ -22,9 +23,15 @@ public record KeyRouter(int groups) {
 
     /** The id of this key's group. */
     public long groupOf(String key) {
+        return 1 + hashOf(key) % groups;
+    }
+
+    /** The unsigned CRC-32 of a key. Public for the typed API, not for applications. */
+    @ApiStatus.Internal
+    public static long hashOf(String key) {
         CRC32 hash = new CRC32();
         hash.update(key.getBytes(StandardCharsets.UTF_8));
-        return 1 + hash.getValue() % groups;
+        return hash.getValue();
     }
 
     /** The same for the text of a number in decimal. */

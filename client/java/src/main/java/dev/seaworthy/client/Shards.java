@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The groups 1 to N of a cluster, among which a {@link KeyRouter} divides the keys. Get it from
@@ -23,6 +24,12 @@ public final class Shards {
     /** The function from keys to groups. */
     public KeyRouter router() {
         return router;
+    }
+
+    /** The client of all groups. Public for the typed API, not for applications. */
+    @ApiStatus.Internal
+    public GroupClient client() {
+        return client;
     }
 
     /** The group that has this key. */

@@ -135,7 +135,7 @@ final class MemberLifecycle implements SmartInitializingSingleton, DisposableBea
                 .thenCompose(
                         existing -> existing.isEmpty() || existing.getFirst().groupId() > 1
                                 ? CompletableFuture.completedFuture(false)
-                                : new ShardedCaller(shards.router(), shards::group).confirm())
+                                : new ShardedCaller(shards.router(), host.client()::group).confirm())
                 .thenCompose(_ -> shards.createAll(properties.replicasPerGroup()))
                 .thenCompose(_ -> ServiceClient.of(service.type(), shards).assignGroups())
                 .<String>thenApply(_ -> null)

@@ -1,29 +1,39 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.typed.Query;
+import java.util.List;
 
 /**
- * The methods through which clients agree on the number of groups. Group 1 decides, so that a client with another
- * number cannot claim the groups that are still empty.
+ * The methods through which clients agree on the number of groups. Group 1 stores it first, so that a client with
+ * another number cannot claim the groups that are still empty.
  */
 public interface ShardAdministration {
-    /** What a group says to a number of groups that it does not refuse. */
-    enum Verdict {
-        /** The group has stored this number. */
-        STORED,
-        /** The group has stored no number, and its rows allow this one. */
-        POSSIBLE,
-        /** The group has rows of other groups' keys, and needs {@code lastUsed} to decide. */
-        UNDECIDED
+    /**
+     * What one group knows about the number of groups.
+     *
+     * @param service the name of its interface
+     * @param groups the stored number, or 0
+     * @param tables those that have rows; none if group 1 has stored the number
+     */
+    record Evidence(String service, int groups, List<Sample> tables) {}
+
+    /**
+     * The first rows of a table in one group. A routed key's hash leaves the group's id less one when it is divided by
+     * the number of groups, so that number divides {@code divisor}.
+     *
+     * @param keys how many different keys the rows have
+     * @param divisor the greatest common one of the hashes less that remainder; 1 if such keys cannot be routed
+     */
+    record Sample(String table, long groupId, int keys, long divisor) {
+        /** Whether a router for so many groups finds all these rows. */
+        boolean fits(int groups) {
+            return groupId <= groups && divisor % groups == 0;
+        }
     }
 
-    /** Asks group 1 as {@link #$assign} would, but stores nothing. */
+    /** Throws a {@code RejectedException} if this group has stored a place with another id. */
     @Query
-    Verdict $hasGroups(int groups, int lastUsed);
-
-    /** Whether this group has a row in a table of the service. */
-    @Query
-    boolean $isUsed();
+    Evidence $evidence(long groupId);
 
     /** The number of groups; 0 if this group does not know it. */
     @Query
@@ -31,9 +41,6 @@ public interface ShardAdministration {
 
     /**
      * Gives this group its place; that of group 1 comes first. Throws a {@code RejectedException} if it has another.
-     *
-     * @param lastUsed the highest of the groups that {@linkplain #$isUsed is used}, or 0 if the caller has not asked
-     *     them
      */
-    Verdict $assign(long groupId, int groups, int lastUsed);
+    void $assign(long groupId, int groups);
 }

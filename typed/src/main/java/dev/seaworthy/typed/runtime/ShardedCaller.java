@@ -1,33 +1,26 @@
 package dev.seaworthy.typed.runtime;
 
 import dev.seaworthy.client.KeyRouter;
-import dev.seaworthy.client.StateMachineException.Kind;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.typed.CallFailedException;
-import dev.seaworthy.typed.CallFailedException.Reason;
-import dev.seaworthy.typed.RejectedException;
-import dev.seaworthy.typed.runtime.ShardAdministration.Verdict;
-import java.util.List;
+import dev.seaworthy.typed.runtime.GroupSurvey.Verdict;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /** Chooses the group for each call of a client and its views, and keeps their position in each group. Thread-safe. */
 public final class ShardedCaller {
-    private static final Contract ADMINISTRATION = Contract.of(ShardAdministration.class);
-
-    private static final int ASSIGNMENTS_PENDING_MAX = 64;
-
     private final KeyRouter router;
     private final LongFunction<? extends StateMachineHandle> groups;
     private final Map<Long, AtomicLong> positions = new ConcurrentHashMap<>();
     private final HeaderSupport queries = new HeaderSupport();
     private volatile boolean isConfirmed;
+
+    /** The last check of the number; null before the first. Guarded by this object's lock. */
+    private CompletableFuture<Verdict> survey;
 
     /** Knows whether the groups accept the headers of routes. */
     final HeaderSupport headers = new HeaderSupport();
@@ -43,6 +36,7 @@ public final class ShardedCaller {
         }
     }
 
+    /** @param groups throws, or returns null, for an id above the number that is known not to belong to the service */
     public ShardedCaller(KeyRouter router, LongFunction<? extends StateMachineHandle> groups) {
         this.router = router;
         this.groups = groups;
@@ -50,7 +44,8 @@ public final class ShardedCaller {
 
     /** Asks group 1 for the number of groups. Blocks, and returns 0 if no client has routed a command yet. */
     public static int groupsOf(StateMachineHandle first) {
-        return ((ShardAdministration) ADMINISTRATION.proxy(Caller.of(ADMINISTRATION, first)::await)).$groups();
+        Contract contract = GroupSurvey.ADMINISTRATION;
+        return ((ShardAdministration) contract.proxy(Caller.of(contract, first)::await)).$groups();
     }
 
     public KeyRouter router() {
@@ -87,17 +82,20 @@ public final class ShardedCaller {
     /**
      * Has group 1 confirm the number of groups.
      *
-     * @return false if that group cannot, because its leader runs release 0.6.0, or its log has commands. Fails with a
+     * @return false if it cannot, because a leader runs release 0.6.0, or its log has commands. Fails with a
      *     {@link CallFailedException} that is never {@code UNKNOWN}
      */
     public CompletableFuture<Boolean> confirm() {
-        return assign(1).thenApply(isAssigned -> {
-            isConfirmed |= isAssigned;
-            if (!isAssigned) {
-                headers.onRefused();
-            }
-            return isAssigned;
-        });
+        return survey().thenCompose(verdict -> verdict == Verdict.POSSIBLE
+                        ? assign(1)
+                        : CompletableFuture.completedFuture(verdict == Verdict.STORED))
+                .thenApply(isAssigned -> {
+                    isConfirmed |= isAssigned;
+                    if (!isAssigned) {
+                        headers.onRefused();
+                    }
+                    return isAssigned;
+                });
     }
 
     /**
@@ -108,15 +106,14 @@ public final class ShardedCaller {
         if (isConfirmed) {
             return CompletableFuture.completedFuture(true);
         }
-        return ask(1, lastUsed -> invocation("$hasGroups", router.groups(), lastUsed))
-                .thenApply(verdict -> {
-                    if (verdict == Verdict.STORED) {
-                        isConfirmed = true;
-                    } else {
-                        queries.onRefused();
-                    }
-                    return isConfirmed;
-                });
+        return survey().thenApply(verdict -> {
+            if (verdict == Verdict.STORED) {
+                isConfirmed = true;
+            } else {
+                queries.onRefused();
+            }
+            return isConfirmed;
+        });
     }
 
     /** Whether the next query names its route. While no number is stored, that would only cost it two more requests. */
@@ -127,8 +124,9 @@ public final class ShardedCaller {
     /** The same, and then gives all other groups their places. */
     public CompletableFuture<Void> assignAll() {
         CompletableFuture<Boolean> done = confirm();
-        for (long next = 2; next <= router.groups(); next += ASSIGNMENTS_PENDING_MAX) {
-            LongStream ids = LongStream.range(next, Math.min(next + ASSIGNMENTS_PENDING_MAX, router.groups() + 1L));
+        for (long next = 2; next <= router.groups(); next += GroupSurvey.CALLS_PENDING_MAX) {
+            LongStream ids =
+                    LongStream.range(next, Math.min(next + GroupSurvey.CALLS_PENDING_MAX, router.groups() + 1L));
             done = done.thenCompose(isKnown -> CompletableFuture.allOf(
                             ids.filter(_ -> isKnown).mapToObj(this::assign).toArray(CompletableFuture<?>[]::new))
                     .thenApply(_ -> isKnown));
@@ -137,56 +135,20 @@ public final class ShardedCaller {
     }
 
     private CompletableFuture<Boolean> assign(long groupId) {
-        return ask(groupId, lastUsed -> invocation("$assign", groupId, router.groups(), lastUsed))
-                .thenApply(Objects::nonNull);
-    }
-
-    /** Other groups are asked only if group 1 needs that, so that one which is down does not delay a new service. */
-    private CompletableFuture<Verdict> ask(long groupId, IntFunction<Invocation> call) {
-        return send(groupId, call.apply(0))
-                .thenCompose(verdict -> verdict == Verdict.UNDECIDED
-                        ? lastUsedUpTo(router.groups()).thenCompose(last -> send(groupId, call.apply(last)))
-                        : CompletableFuture.completedFuture(verdict));
-    }
-
-    /** A group that does not exist refuses, and one of release 0.6.0 refuses with its position. */
-    private CompletableFuture<Integer> lastUsedUpTo(int groupId) {
-        if (groupId == 1) {
-            return CompletableFuture.completedFuture(1);
-        }
-        Caller group = Caller.of(ADMINISTRATION, groups.apply(groupId));
-        return group.send(invocation("$isUsed"))
-                .handle((isUsed, failure) -> {
-                    if (failure instanceof CallFailedException e && e.kind() != Kind.REFUSED) {
-                        throw notConfirmed(groupId, e);
+        return GroupSurvey.send(groups.apply(groupId), "$assign", groupId, router.groups())
+                .handle((_, failure) -> {
+                    if (failure != null) {
+                        GroupSurvey.requireUnknownMethod(groupId, failure);
                     }
-                    return failure == null
-                            ? isUsed.equals(true)
-                            : group.position().get() > 0;
-                })
-                .thenCompose(isUsed -> isUsed ? CompletableFuture.completedFuture(groupId) : lastUsedUpTo(groupId - 1));
+                    return failure == null;
+                });
     }
 
-    /** Yields null if the group does not know the method. */
-    private CompletableFuture<Verdict> send(long groupId, Invocation call) {
-        return Caller.of(ADMINISTRATION, groups.apply(groupId)).send(call).handle((verdict, failure) -> {
-            if (failure instanceof RejectedException) {
-                throw new CallFailedException(Reason.OTHER_GROUP, failure.getMessage(), null);
-            } else if (failure instanceof CallFailedException e && (e.kind() != Kind.REFUSED || e.getCause() != null)) {
-                throw notConfirmed(groupId, e);
-            }
-            return (Verdict) verdict;
-        });
-    }
-
-    private static CallFailedException notConfirmed(long groupId, CallFailedException cause) {
-        return new CallFailedException(
-                cause.kind() == Kind.REFUSED ? Kind.REFUSED : Kind.UNAVAILABLE,
-                "group " + groupId + " has not confirmed the number of groups: " + cause.getMessage(),
-                cause);
-    }
-
-    private static Invocation invocation(String method, Object... arguments) {
-        return new Invocation(ADMINISTRATION.methods().get(method), List.of(arguments));
+    /** The first calls of a client come together, and share one check. */
+    private synchronized CompletableFuture<Verdict> survey() {
+        if (survey == null || survey.isDone()) {
+            survey = new GroupSurvey(router.groups(), groups).run();
+        }
+        return survey;
     }
 }

@@ -55,7 +55,7 @@ final class RelayCalls {
     static Call next(Turn turn, List<Declaration> outboxes) {
         if (turn.number() % ASSIGNMENT_TURNS == 0 && outboxes.stream().anyMatch(GroupOutbox.class::isInstance)) {
             // As the only group, it owns the key of every message.
-            byte[] assign = "[\"$assign\",[1,1,0]]".getBytes(StandardCharsets.UTF_8);
+            byte[] assign = "[\"$assign\",[1,1]]".getBytes(StandardCharsets.UTF_8);
             return new Call(true, "$assign(1, 1)", null, null, assign, _ -> "done", 1);
         }
         if (turn.lastCall() != null && turn.lastCall().answer() instanceof Step last) {
