@@ -108,6 +108,10 @@ public final class ClientLoop {
                 new HostChannels.View(List.copyOf(members), new BitSet()),
                 new StateMachineProtocol(),
                 ATTEMPT_NANOS);
+        if (members.size() > 1) {
+            ClusterGuard guard = new ClusterGuard(this.members::channels, thread);
+            members.forEach(it -> it.guardWith(guard));
+        }
     }
 
     /** Creates a loop for unary calls to hosts. The caller closes their channels. */

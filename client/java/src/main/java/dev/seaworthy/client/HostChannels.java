@@ -3,7 +3,9 @@ package dev.seaworthy.client;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostsRequest;
 import dev.seaworthy.etcd.groups.HostsResponse;
+import dev.seaworthy.retry.ClusterChoice;
 import dev.seaworthy.retry.HostAddressBook;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -13,6 +15,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -40,6 +43,7 @@ public final class HostChannels {
     private final List<MemberChannel> given;
     private final Function<String, ManagedChannel> connector;
     private final long refreshNanos;
+    private final ClientInterceptor guard;
 
     // Guarded by this object's lock.
     private final HostAddressBook book;
@@ -62,11 +66,22 @@ public final class HostChannels {
      * @param timeout that of the client's requests
      */
     public HostChannels(List<MemberChannel> given, Function<String, ManagedChannel> connector, Duration timeout) {
+        this(given, connector, timeout, ClusterChoice.UNKNOWN);
+    }
+
+    /** The same for a host's own client, which uses no other cluster than that of its host. */
+    public HostChannels(
+            List<MemberChannel> given, Function<String, ManagedChannel> connector, Duration timeout, long clusterId) {
         this.given = List.copyOf(given);
         this.connector = connector;
         refreshNanos = Math.min(REFRESH_NANOS_MAX, TimeUnit.NANOSECONDS.convert(timeout));
         book = new HostAddressBook(given.stream().map(MemberChannel::address).toList());
         view = new View(this.given, new BitSet());
+        guard = clusterId == ClusterChoice.UNKNOWN
+                ? new ClusterGuard(
+                        () -> view.channels().stream().filter(Objects::nonNull).toList(), thread)
+                : ClusterGuard.naming(clusterId);
+        given.forEach(it -> it.guardWith(guard));
     }
 
     /** The thread for the loops that use these channels. */
@@ -188,7 +203,8 @@ public final class HostChannels {
                 channels.add(null);
             } else {
                 inUse.add(address);
-                channels.add(learned.computeIfAbsent(address, it -> new MemberChannel(it, connector.apply(it))));
+                channels.add(learned.computeIfAbsent(
+                        address, it -> new MemberChannel(it, connector.apply(it)).guardWith(guard)));
             }
         }
         closing.removeIf(it -> it.channel().isTerminated());

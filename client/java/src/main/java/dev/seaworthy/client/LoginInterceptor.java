@@ -9,6 +9,7 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.CompositeCallCredentials;
 import io.grpc.Context;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
@@ -49,6 +50,9 @@ public final class LoginInterceptor implements ClientInterceptor {
     public static final Status AUTH_NOT_ENABLED =
             Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled");
 
+    /** Marks a call that needs no token. */
+    static final CallOptions.Key<Boolean> ANONYMOUS = CallOptions.Key.createWithDefault("anonymous", false);
+
     private static final long SECONDS_MAX = 10;
 
     private final AuthenticateRequest request;
@@ -78,8 +82,15 @@ public final class LoginInterceptor implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel member) {
+        if (options.getOption(ANONYMOUS)) {
+            return member.newCall(method, options);
+        }
         AtomicReference<Optional<String>> sent = new AtomicReference<>();
-        CallOptions signed = options.withCallCredentials(credentialsFor(member, sent));
+        CallCredentials token = credentialsFor(member, sent);
+        CallOptions signed = options.withCallCredentials(
+                options.getCredentials() == null
+                        ? token
+                        : new CompositeCallCredentials(options.getCredentials(), token));
         return new SimpleForwardingClientCall<>(member.newCall(method, signed)) {
             @Override
             public void start(Listener<R> answer, Metadata headers) {

@@ -7,7 +7,10 @@ import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -43,6 +46,10 @@ public final class MemberChannel {
 
     private final String address;
     private final ManagedChannel channel;
+
+    /** The same behind the client's {@link ClusterGuard}, if it has one. */
+    private volatile Channel guarded;
+
     private volatile long nodeId;
     private long nextIdentifyNanos = System.nanoTime();
 
@@ -54,6 +61,7 @@ public final class MemberChannel {
     public MemberChannel(String address, ManagedChannel channel) {
         this.address = address;
         this.channel = channel;
+        guarded = channel;
     }
 
     /** Creates a channel to each member, which connects when it is first used. */
@@ -96,6 +104,16 @@ public final class MemberChannel {
 
     ManagedChannel channel() {
         return channel;
+    }
+
+    /** The channel for calls. */
+    Channel guarded() {
+        return guarded;
+    }
+
+    MemberChannel guardWith(ClientInterceptor guard) {
+        guarded = ClientInterceptors.intercept(channel, guard);
+        return this;
     }
 
     /** The node that has last answered at this address; 0 if none has. */
@@ -186,6 +204,6 @@ public final class MemberChannel {
             // Otherwise gRPC waits for up to two minutes before it connects again.
             channel.resetConnectBackoff();
         }
-        return UnaryCall.send(channel, method, options, request);
+        return UnaryCall.send(guarded, method, options, request);
     }
 }

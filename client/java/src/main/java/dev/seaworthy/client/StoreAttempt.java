@@ -73,7 +73,7 @@ public final class StoreAttempt {
     }
 
     private <Q, R> void begin(Rpc<Q, R> rpc) {
-        ClientCall<Q, R> begun = member.channel().newCall(rpc.method(), options);
+        ClientCall<Q, R> begun = member.guarded().newCall(rpc.method(), options);
         call = begun;
         Metadata headers = new Metadata();
         if (rpc.requiresLeader()) {

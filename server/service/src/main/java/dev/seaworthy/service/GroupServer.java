@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.ClusterHeader;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.InProcessClient;
@@ -156,9 +157,9 @@ public final class GroupServer implements AutoCloseable {
             backups.deletePartialUpload();
             restorer = new GroupRestorer(calls, backups, space, wanted.inMemory, databases);
             ServiceMeters.addGauges(meters, this::evaluators);
-            client = connect(wanted, tls);
+            client = connect(wanted, tls, identity.clusterId());
             resources.add(() -> InProcessClient.shutdown(client));
-            listen(wanted, address, tls, backups);
+            listen(wanted, address, tls, backups, identity.clusterId());
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             listenerThread.close();
@@ -242,7 +243,8 @@ public final class GroupServer implements AutoCloseable {
                 .join();
     }
 
-    private void listen(GroupServerBuilder wanted, HostPort address, Optional<ClientTls> tls, HostBackups files)
+    private void listen(
+            GroupServerBuilder wanted, HostPort address, Optional<ClientTls> tls, HostBackups files, long clusterId)
             throws IOException {
         ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
@@ -267,6 +269,7 @@ public final class GroupServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
                 .intercept(counter)
+                .intercept(new ClusterHeader(clusterId))
                 .addTransportFilter(callers)
                 .addService(ServerInterceptors.intercept(guarded(groups, wanted), callers))
                 .addService(backups)
@@ -280,7 +283,7 @@ public final class GroupServer implements AutoCloseable {
                 wanted.administrators.stream().toList());
     }
 
-    private GroupClient connect(GroupServerBuilder wanted, Optional<ClientTls> tls) throws IOException {
+    private GroupClient connect(GroupServerBuilder wanted, Optional<ClientTls> tls, long clusterId) throws IOException {
         List<MemberChannel> hosts = new ArrayList<>();
         hosts.add(new MemberChannel(
                 "host " + nodeId(),
@@ -295,7 +298,8 @@ public final class GroupServer implements AutoCloseable {
         HostChannels channels = new HostChannels(
                 hosts,
                 it -> GrpcEndpoints.connect(HostPort.parse(it), tls, threads.clients()),
-                settings.requestTimeout);
+                settings.requestTimeout,
+                clusterId);
         return InProcessClient.ofHosts(channels, settings.requestTimeout);
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.ClusterHeader;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.WatchGrpc;
@@ -117,6 +118,7 @@ final class MemberServices {
                     .addStreamTracerFactory(traffic)
                     .fallbackHandlerRegistry(new UnimplementedMethods(disabled));
             interceptors.forEach(builder::intercept);
+            builder.intercept(new ClusterHeader(member.identity().clusterId()));
             services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
             listeners.start(builder.build(), listener.address());
         }
