@@ -12,6 +12,7 @@ import dev.seaworthy.sim.group.GroupGhost;
 import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.OutsideTheWorld;
+import dev.seaworthy.sim.scenario.ShardScenarios;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,11 @@ record SimHandle(
 
         private void submit(ClientRequest.Kind kind, byte[] request, int version) {
             group = cluster.groups.get(groupId);
-            if (group == null || cluster.upgrades() && version > group.history.view.version()) {
+            if (groupId > ShardScenarios.groupsOf(cluster.world.scenario())) {
+                // Every host refuses a group that the catalog lacks.
+                fail(new RequestOutcome.Refused("group " + groupId + " does not exist"));
+                return;
+            } else if (group == null || cluster.upgrades() && version > group.history.view.version()) {
                 // The oracles take every call that reaches a host for one that it could serve.
                 cluster.world.after(
                         cluster.world.timeoutNanos(),
