@@ -103,7 +103,7 @@
         <rules.determinism.skip>true</rules.determinism.skip>
         <rules.console.skip>false</rules.console.skip>
 
-        <!-- deprecation: our own code uses the types that are deprecated as API (see build/api/README.md).
+        <!-- deprecation: the oldest supported versions of some libraries lack the replacements.
              forbiddenapis rejects deprecated JDK APIs instead.
              this-escape looks at what subclasses outside the package could see; our classes are final. -->
         <javac.lint>all,-deprecation,-processing,-serial,-this-escape</javac.lint>

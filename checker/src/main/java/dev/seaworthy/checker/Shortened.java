@@ -1,11 +1,9 @@
 package dev.seaworthy.checker;
 
-/**
- * Cuts long words short, so that a sentence about a huge value stays readable. Stateless.
- *
- * @deprecated Internal to the checker; there is no replacement for applications.
- */
-@Deprecated(since = "0.3.0")
+import org.jetbrains.annotations.ApiStatus;
+
+/** Cuts long words short, so that a sentence about a huge value stays readable. Stateless. */
+@ApiStatus.Internal
 public final class Shortened {
     private static final int LENGTH_MAX = 100;
     private static final int HEAD = 20;

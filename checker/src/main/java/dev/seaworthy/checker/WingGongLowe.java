@@ -2,6 +2,7 @@ package dev.seaworthy.checker;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The search of {@link Checker#justInTime} under the name of its authors: Wing and Gong's search with Lowe's
@@ -10,6 +11,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>Keeps no state between calls. Thread-safe if its {@code isOver} is.
  */
+@ApiStatus.Internal
 public final class WingGongLowe implements LinearizabilityChecker {
     /** The name of the algorithm, as results give it. */
     public static final String NAME = "wing-gong-lowe";

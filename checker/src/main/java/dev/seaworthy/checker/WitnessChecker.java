@@ -3,6 +3,7 @@ package dev.seaworthy.checker;
 import dev.seaworthy.checker.time.StableSort;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Verifies an order proposed by the system under test, such as the order of its log.
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
  * <p>O(n log n), and O(n) if the operations are nearly in order. An instance reuses its working space between calls, so
  * only one thread at a time may use it.
  */
+@ApiStatus.Internal
 public final class WitnessChecker {
     /** The name of the algorithm, as results give it. */
     public static final String NAME = "witness";

@@ -157,7 +157,7 @@ class ReleasedStateMachinesTest {
                 assertEquals(i + 1, event.sequence());
                 assertEquals(values.get(i).toString(), new String(event.payload(), UTF_8));
             }
-            assertEquals(values.get(values.size() - 1) + 1, number(server.propose(ADD, 2)));
+            assertEquals(values.get(values.size() - 1) + 1, number(server.execute(ADD, 2)));
         }
     }
 

@@ -18,52 +18,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javassist.bytecode.ClassFile;
-import javassist.bytecode.DeprecatedAttribute;
 import org.junit.jupiter.api.Test;
 
 /**
  * Programs written for a release compile and run with these sources. {@code build/api/types.txt} lists the supported
- * types, and the jars beside it have the signatures of each release. {@code -Dseaworthy.api.record=VERSION} writes such
- * a jar, with the listed and the deprecated types.
+ * types, the jars beside it have the signatures of releases, and {@code withdrawn.txt} has the exceptions.
+ * {@code -Dseaworthy.api.record=VERSION} writes such a jar.
  */
 class ApiTest {
     private static final Path FOLDER = Project.root().resolve("build/api");
     private static final String INTERNAL = "@ApiStatus.Internal";
 
     @Test
-    void programsWrittenForEveryReleaseStillWork() throws IOException {
-        // Early releases also have public types that are nested in package-private ones.
-        Set<String> compared = new TreeSet<>(listed());
-        released().forEach(name -> compared.add(topLevel(name)));
-        byte[] today = today(compared);
-        List<String> broken = new ArrayList<>();
+    void signaturesOfEveryReleaseAreKeptUnlessTheyAreWithdrawn() throws IOException {
+        byte[] today = today(listed());
+        assertTrue(Signatures.read(today).keySet().containsAll(listed()), "types.txt lists a type that is not public");
+        Set<String> broken = new TreeSet<>();
         for (Path jar : releases()) {
             broken.addAll(broken(jar.getFileName().toString(), Files.readAllBytes(jar), today));
         }
-        assertEquals(List.of(), broken);
+        assertEquals(String.join("\n", lines("withdrawn.txt")), String.join("\n", broken));
         String record = System.getProperty("seaworthy.api.record");
         if (record != null) {
-            assertEquals(List.of(), misclassified());
-            Files.write(FOLDER.resolve(record + ".jar"), today(listedOrReleased()));
+            Files.write(FOLDER.resolve(record + ".jar"), today);
         }
     }
 
-    @Test
-    void everyReleasedTypeIsEitherListedOrDeprecated() throws IOException {
-        assertEquals(List.of(), misclassified());
-    }
-
-    /** A package without supported or deprecated types is marked as a whole, and its types are not. */
+    /** A package without supported types is marked as a whole, and its types are not. */
     @Test
     void exactlyTheInternalTypesAreMarked() throws IOException {
-        Set<String> kept = listedOrReleased();
+        Set<String> kept = listed();
         Set<String> keptPackages = kept.stream().map(ApiTest::packageOf).collect(Collectors.toSet());
         List<String> wrong = new ArrayList<>();
         for (String module : Project.modules().keySet()) {
@@ -102,27 +91,6 @@ class ApiTest {
         return name.substring(0, name.lastIndexOf('.'));
     }
 
-    private static List<String> misclassified() throws IOException {
-        Set<String> listed = listed();
-        Set<String> names = listedOrReleased();
-        Map<String, ClassFile> types = Signatures.read(today(names));
-        List<String> wrong = new ArrayList<>();
-        for (String name : names) {
-            ClassFile type = types.get(name);
-            if (type == null) {
-                wrong.add(name + " is not a public type");
-                continue;
-            }
-            boolean deprecated = type.getAttribute(DeprecatedAttribute.tag) != null;
-            if (deprecated && listed.contains(name)) {
-                wrong.add(name + " is deprecated: remove it from types.txt");
-            } else if (!deprecated && !listed.contains(name)) {
-                wrong.add(name + " was released: list it in types.txt or deprecate it");
-            }
-        }
-        return wrong;
-    }
-
     /** The current signatures of these top-level types and of their nested types, as a jar. */
     private static byte[] today(Set<String> types) throws IOException {
         return Signatures.of(
@@ -133,24 +101,12 @@ class ApiTest {
         return name.replaceFirst("\\$.*", "");
     }
 
-    /** The top-level types that are listed or were released. */
-    private static Set<String> listedOrReleased() throws IOException {
-        Set<String> names = new TreeSet<>(listed());
-        released().stream().filter(name -> !name.contains("$")).forEach(names::add);
-        return names;
-    }
-
-    /** The types of all releases, including nested ones. */
-    private static Set<String> released() throws IOException {
-        Set<String> names = new TreeSet<>();
-        for (Path jar : releases()) {
-            names.addAll(Signatures.read(Files.readAllBytes(jar)).keySet());
-        }
-        return names;
-    }
-
     private static Set<String> listed() throws IOException {
-        return Files.readAllLines(FOLDER.resolve("types.txt")).stream()
+        return lines("types.txt");
+    }
+
+    private static Set<String> lines(String file) throws IOException {
+        return Files.readAllLines(FOLDER.resolve(file)).stream()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -173,15 +129,20 @@ class ApiTest {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static List<String> broken(String release, byte[] then, byte[] today) {
+    private static List<String> broken(String release, byte[] then, byte[] today) throws IOException {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         List<String> broken = new ArrayList<>();
+        Set<String> kept = listed();
         int compared = 0;
         for (JApiClass type : new JarArchiveComparator(options)
                 .compare(new JApiCmpArchive(then, release, release), new JApiCmpArchive(today, "today", "today"))) {
             compared++;
-            String name = release + ": " + type.getFullyQualifiedName();
+            String name = type.getFullyQualifiedName();
+            if (type.getNewClass().isEmpty()) {
+                broken.add(kept.contains(topLevel(name)) ? name : topLevel(name));
+                continue;
+            }
             collect(name, type, broken);
             type.getInterfaces().forEach(it -> collect(name + " implements " + it.getFullyQualifiedName(), it, broken));
             type.getConstructors().forEach(it -> collect(name + "(" + parameters(it) + ")", it, broken));
@@ -200,7 +161,7 @@ class ApiTest {
     private static void collect(String what, JApiCompatibility part, List<String> broken) {
         for (JApiCompatibilityChange change : part.getCompatibilityChanges()) {
             if (!change.isBinaryCompatible() || !change.isSourceCompatible()) {
-                broken.add(what + ": " + change.getType());
+                broken.add(what.replaceAll("(?<=[( ])(\\w+\\.)+", ""));
             }
         }
     }

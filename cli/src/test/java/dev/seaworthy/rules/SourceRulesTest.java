@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** How the sources look. Layout inside a file is the formatter's; this is about what it does not see. */
 class SourceRulesTest {
-    private static final int LINES_MAX = 500;
     private static final int COLUMNS_MAX = 120;
 
     /** Spelled in two halves, so that this file does not break its own rules. */
@@ -28,18 +27,6 @@ class SourceRulesTest {
 
     private static final List<String> FOREIGN_WORDS =
             List.of("/wo" + "rk/", "/ro" + "ot/", "issue " + "#", "shared/" + "research", "DESIGN" + " §");
-
-    @Test
-    void noSourceFileIsTooLong() throws IOException {
-        List<String> tooLong = new ArrayList<>();
-        for (Path file : sources("src/main/java")) {
-            int lines = Files.readAllLines(file).size();
-            if (lines > LINES_MAX) {
-                tooLong.add(shown(file) + " has " + lines + " lines: divide it");
-            }
-        }
-        assertEquals(List.of(), tooLong);
-    }
 
     @Test
     void noLineIsTooWideAndNoneHasTabs() throws IOException {

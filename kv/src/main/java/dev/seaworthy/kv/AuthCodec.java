@@ -1,6 +1,7 @@
 package dev.seaworthy.kv;
 
 import dev.seaworthy.engine.session.SortedTree;
+import dev.seaworthy.kv.codec.KvCodec;
 import java.util.Arrays;
 import java.util.List;
 

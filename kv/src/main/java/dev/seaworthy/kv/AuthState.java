@@ -43,7 +43,7 @@ public final class AuthState {
         return revision;
     }
 
-    AuthState atLeastAt(long leastRevision) {
+    public AuthState atLeastAt(long leastRevision) {
         return new AuthState(enabled, Math.max(revision, leastRevision), secret, users, roles);
     }
 
@@ -104,7 +104,7 @@ public final class AuthState {
      *
      * @param user must exist
      */
-    boolean permits(String user, Permission.Access access, KeyRange wanted) {
+    public boolean permits(String user, Permission.Access access, KeyRange wanted) {
         User who = users.get(user);
         if (who.isRoot()) {
             return true;
@@ -121,7 +121,7 @@ public final class AuthState {
     }
 
     /** Returns why a command cannot be executed, or null if it can. */
-    Reason rejectionReason(AuthCommand command) {
+    public Reason rejectionReason(AuthCommand command) {
         return switch (command) {
             case AuthCommand.Enable _ -> {
                 User root = users.get(User.ROOT);
@@ -168,7 +168,7 @@ public final class AuthState {
     }
 
     /** Executes a command, to which there must be no objection. */
-    AuthState apply(AuthCommand command) {
+    public AuthState apply(AuthCommand command) {
         long next = revision + 1;
         if (command instanceof AuthCommand.Enable enable) {
             return enabled ? this : new AuthState(true, next, enable.secret(), users, roles);
@@ -240,7 +240,7 @@ public final class AuthState {
     }
 
     /** Adds this to the digest of something larger, which does not change as long as there was never a user. */
-    Digest addTo(Digest larger) {
+    public Digest addTo(Digest larger) {
         if (!hasEverChanged()) {
             return larger;
         }

@@ -108,7 +108,7 @@ public record KeyRange(byte[] first, byte[] end) {
         return end.length == 1 && end[0] == 0;
     }
 
-    static void checkKey(byte[] key) {
+    public static void checkKey(byte[] key) {
         if (key.length == 0) {
             throw new IllegalArgumentException("a key has at least one byte");
         }

@@ -1,5 +1,7 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.StoreView;
+
 /**
  * The limits on commands. They affect which commands are executed, so they are part of the format and the same on every
  * replica. A transaction beyond one of the first three is {@linkplain Transaction#isLarge large}.

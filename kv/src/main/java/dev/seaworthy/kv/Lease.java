@@ -30,7 +30,7 @@ public record Lease(long id, long ttlSeconds, long deadlineNanos) {
     private static final int DRIFT_PART = 100;
 
     /** Returns the lease as it is when renewed at this cluster time. */
-    static Lease renewed(long id, long ttlSeconds, long nowNanos) {
+    public static Lease renewed(long id, long ttlSeconds, long nowNanos) {
         return new Lease(id, ttlSeconds, nowNanos + ttlNanos(ttlSeconds) + ttlNanos(ttlSeconds) / DRIFT_PART);
     }
 

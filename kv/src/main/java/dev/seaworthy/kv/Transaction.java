@@ -1,5 +1,6 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.codec.KvCodec;
 import java.util.List;
 
 /**

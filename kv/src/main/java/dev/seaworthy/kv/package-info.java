@@ -14,7 +14,7 @@
  * machine in a {@link dev.seaworthy.engine.session.SessionedStateMachine} to apply each command once.
  *
  * <p>The state consists of two persistent B-trees with subtree counts: the current pairs, and a sparse index of the
- * past pairs ({@code PastVersions}). A {@link dev.seaworthy.kv.StoreView} captures the state in constant time by
+ * past pairs ({@code PastVersions}). A {@link dev.seaworthy.kv.mvcc.StoreView} captures the state in constant time by
  * keeping references to them. Other threads can write it to a snapshot, or answer queries from it, while commands
  * continue to be applied. Replaced pairs stay in memory until they are compacted and all views that include them have
  * been released.
@@ -37,8 +37,8 @@
  *
  * <p>Limitations: all state is in memory.
  *
- * <p>Start reading at {@link dev.seaworthy.kv.KvStateMachine}. {@link dev.seaworthy.kv.KvCodec} describes the binary
- * format.
+ * <p>Start reading at {@link dev.seaworthy.kv.store.KvStateMachine}. {@link dev.seaworthy.kv.codec.KvCodec} describes
+ * the binary format.
  */
 @ApiStatus.Internal
 package dev.seaworthy.kv;

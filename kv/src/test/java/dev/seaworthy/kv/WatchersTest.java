@@ -2,6 +2,9 @@ package dev.seaworthy.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.mvcc.StoreView;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.kv.watch.Watcher;
 import dev.seaworthy.kv.watch.WatcherRegistry;

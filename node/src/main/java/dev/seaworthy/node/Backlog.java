@@ -1,14 +1,13 @@
 package dev.seaworthy.node;
 
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The number and total size of requests waiting for their outcome. Both are bounded, so that clients cannot exhaust the
  * memory by sending requests faster than they are answered, or while there is no leader. Thread-safe.
- *
- * @deprecated Internal to the node; there is no replacement for applications.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class Backlog {
     private final int countMax;
     private final long bytesMax;

@@ -32,30 +32,4 @@ public record NodeStatus(
         Counters counters,
         boolean running,
         NodeHalt halt,
-        ReplicaCondition condition) {
-    /** Creates a status with the normal condition. */
-    public NodeStatus(
-            Status replica,
-            long appliedIndex,
-            long refusedFrames,
-            int proposalsWaiting,
-            int readsWaiting,
-            TransportStatus transport,
-            StorageStatistics storage,
-            Counters counters,
-            boolean running,
-            NodeHalt halt) {
-        this(
-                replica,
-                appliedIndex,
-                refusedFrames,
-                proposalsWaiting,
-                readsWaiting,
-                transport,
-                storage,
-                counters,
-                running,
-                halt,
-                ReplicaCondition.NORMAL);
-    }
-}
+        ReplicaCondition condition) {}

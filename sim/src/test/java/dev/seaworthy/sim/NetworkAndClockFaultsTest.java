@@ -213,7 +213,13 @@ class NetworkAndClockFaultsTest {
                 new WorkloadSpec(3, 200, 3, 300_000, 50_000, 0, 15 * MILLIS, 200 * MILLIS, 1_500 * MILLIS),
                 List.of(),
                 faults,
-                HEAL_NANOS);
+                HEAL_NANOS,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
         RunResult run = ScenarioRun.run(scenario, (Lines) (atNanos, place, what) -> timeline.add(place + " " + what));
         assertEquals(Optional.empty(), run.violation(), faults::toString);
         return run;

@@ -108,6 +108,12 @@ class ScenarioRunTest {
                 s.workload(),
                 s.actions(),
                 s.faults(),
-                s.healNanos());
+                s.healNanos(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 }

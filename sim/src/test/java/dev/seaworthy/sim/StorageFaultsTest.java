@@ -206,7 +206,8 @@ class StorageFaultsTest {
                 usual.entryBytesMax(),
                 usual.chunkBytesMax(),
                 40,
-                usual.diskStallNanos());
+                usual.diskStallNanos(),
+                0);
         Scenario scenario = new Scenario(
                 Scenario.FORMAT,
                 7,
@@ -222,7 +223,13 @@ class StorageFaultsTest {
                 new WorkloadSpec(3, 200, 3, 100_000, 50_000, 0, 15 * MILLIS, 200 * MILLIS, 1_500 * MILLIS),
                 List.of(),
                 faults,
-                HEAL_NANOS);
+                HEAL_NANOS,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
         RunResult run = ScenarioRun.run(scenario, (Lines) (atNanos, place, what) -> {
             timeline.add(place + " " + what);
             if (what.startsWith("is LEADER") && atNanos > watchedFromNanos && atNanos < watchedToNanos) {

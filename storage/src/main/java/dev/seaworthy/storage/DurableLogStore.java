@@ -7,11 +7,15 @@ import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.log.BatchContract;
 import dev.seaworthy.storage.log.DurabilityMarks;
+import dev.seaworthy.storage.log.HardStateCopies;
 import dev.seaworthy.storage.log.LogScan;
 import dev.seaworthy.storage.log.LogWriter;
 import dev.seaworthy.storage.log.StoredTerms;
 import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.ConfigurationRecord;
 import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.EntryRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -143,7 +147,7 @@ public final class DurableLogStore implements AutoCloseable {
     }
 
     /** The worse of two verdicts: on the log itself, and on the files of the underlying store. */
-    static Verdict worse(Verdict.Damaged found, Verdict below) {
+    public static Verdict worse(Verdict.Damaged found, Verdict below) {
         if (found != null && below instanceof Verdict.Damaged lost) {
             return new Verdict.Damaged(found.firstIndex(), found.lastIndex(), lost.why() + "; " + found.why());
         }

@@ -1,8 +1,11 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
+import dev.seaworthy.storage.files.HeldDirectories;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
 import dev.seaworthy.storage.leveldb.LevelDbAudit;
+import dev.seaworthy.storage.leveldb.LevelDbCondition;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.leveldb.LevelDbFirstUse;
 import dev.seaworthy.storage.leveldb.LevelDbGuard;
@@ -18,6 +21,8 @@ import dev.seaworthy.storage.leveldb.LevelDbTruncator;
 import dev.seaworthy.storage.leveldb.LevelDbViews;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
+import dev.seaworthy.storage.records.KeyLayout;
+import dev.seaworthy.storage.segment.TornTail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +36,7 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteOptions;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An ordered store on LevelDB, configured to fail where LevelDB's defaults would return wrong data:
@@ -52,10 +58,8 @@ import org.iq80.leveldb.WriteOptions;
  * the file, as ext4, XFS and Btrfs do.
  *
  * <p>Used by one thread at a time. The store must not be closed from within a scan.
- *
- * @deprecated Internal to the storage module. Open the stores of a member with {@link DataDirectory}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class LevelDbStore implements OrderedStore {
     private static final HeldDirectories HELD = new HeldDirectories();
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.segment.SegmentStore;
 import java.util.Locale;
 
 /**

@@ -1,5 +1,8 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.segment.SegmentFiles;
+import dev.seaworthy.storage.segment.SegmentStore;
+
 /**
  * How a {@link SegmentStore} uses the disk. The options may change between openings.
  *

@@ -5,9 +5,9 @@
  * an ordered map with exactly the guarantees of LevelDB; {@link dev.seaworthy.storage.BlobStore}, named byte strings
  * with exactly those of a directory; and {@link dev.seaworthy.storage.SlotStore}, small records with exactly those of
  * preallocated files. Production implements them with {@link dev.seaworthy.storage.LevelDbStore} or
- * {@link dev.seaworthy.storage.SegmentStore}, {@link dev.seaworthy.storage.FileBlobStore} and
- * {@link dev.seaworthy.storage.FileSlotStore}, a simulation with hostile disks. The upper layer provides what Raft
- * needs from a disk, with the same code in both cases: {@link dev.seaworthy.storage.DurableLogStore} and
+ * {@link dev.seaworthy.storage.segment.SegmentStore}, {@link dev.seaworthy.storage.files.FileBlobStore} and
+ * {@link dev.seaworthy.storage.files.FileSlotStore}, a simulation with hostile disks. The upper layer provides what
+ * Raft needs from a disk, with the same code in both cases: {@link dev.seaworthy.storage.DurableLogStore} and
  * {@link dev.seaworthy.storage.SnapshotArchive}.
  *
  * <p>Invariants:
@@ -28,11 +28,11 @@
  * {@code directory} and {@code repair}.
  *
  * <p>{@link dev.seaworthy.storage.DataDirectory} creates and opens a member's data,
- * {@link dev.seaworthy.storage.Inspector} examines it, and {@link dev.seaworthy.storage.LogMigration} moves its log to
- * the other store.
+ * {@link dev.seaworthy.storage.directory.Inspector} examines it, and {@link dev.seaworthy.storage.LogMigration} moves
+ * its log to the other store.
  *
- * <p>Start reading at {@link dev.seaworthy.storage.DurableLogStore}, then {@link dev.seaworthy.storage.KeyLayout} and
- * {@link dev.seaworthy.storage.EntryRecord} for the formats; for snapshots at
- * {@link dev.seaworthy.storage.SnapshotArchive}.
+ * <p>Start reading at {@link dev.seaworthy.storage.DurableLogStore}, then
+ * {@link dev.seaworthy.storage.records.KeyLayout} and {@link dev.seaworthy.storage.records.EntryRecord} for the
+ * formats; for snapshots at {@link dev.seaworthy.storage.SnapshotArchive}.
  */
 package dev.seaworthy.storage;

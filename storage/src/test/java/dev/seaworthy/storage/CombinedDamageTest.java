@@ -11,6 +11,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.directory.Inspector;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.storage.thread.ReplicaStorage;

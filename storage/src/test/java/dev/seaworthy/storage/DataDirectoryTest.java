@@ -14,6 +14,8 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.Inspector;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import java.io.BufferedReader;

@@ -14,6 +14,8 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.records.EntryRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;

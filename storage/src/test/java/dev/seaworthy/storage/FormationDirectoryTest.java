@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.Promise;
 import dev.seaworthy.storage.directory.FormationDirectory;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.storage.files.Directories;
+import dev.seaworthy.storage.files.FileOwner;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.StorageLimits;

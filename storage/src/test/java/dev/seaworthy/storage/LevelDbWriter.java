@@ -4,13 +4,14 @@ import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.files.FileSlotStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /** A process that writes a log, prints one byte, and then keeps the store open until it is killed. */
-final class LevelDbWriter {
-    static final int ENTRIES = 300;
+public final class LevelDbWriter {
+    public static final int ENTRIES = 300;
 
     private LevelDbWriter() {}
 
@@ -31,7 +32,7 @@ final class LevelDbWriter {
         System.in.read();
     }
 
-    static int payloadBytes(long index) {
+    public static int payloadBytes(long index) {
         return (int) (index * 37 % 500);
     }
 }

@@ -1,6 +1,8 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.storage.log.HardStateCopies;
+import dev.seaworthy.storage.records.HardStateRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -30,7 +32,7 @@ public final class MemorySlots implements SlotStore {
     }
 
     /** Makes every write from now on fail with this exception; null makes writes succeed again. */
-    void failWith(RuntimeException thrown) {
+    public void failWith(RuntimeException thrown) {
         failure = thrown;
     }
 
@@ -40,13 +42,13 @@ public final class MemorySlots implements SlotStore {
     }
 
     /** The newest hard state that can be read; null if there is none. */
-    HardState hardState() {
+    public HardState hardState() {
         HardStateRecord newest = HardStateCopies.newest(bytes(Slot.HARD_STATE_A), bytes(Slot.HARD_STATE_B));
         return newest == null ? null : newest.state();
     }
 
     /** Writes a hard state to both copies. */
-    void setHardState(HardState state) {
+    public void setHardState(HardState state) {
         for (Slot slot : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
             byte[] record = new HardStateRecord(1_000, state).encode();
             System.arraycopy(record, 0, bytes(slot), 0, record.length);

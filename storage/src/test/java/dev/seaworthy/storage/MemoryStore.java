@@ -9,19 +9,19 @@ import java.util.TreeMap;
  * An in-memory ordered store on a map that survives it: the next store on the same map finds what this one wrote. Tests
  * can damage the contents of the map.
  */
-class MemoryStore implements OrderedStore {
+public class MemoryStore implements OrderedStore {
     private final NavigableMap<byte[], byte[]> disk;
     private boolean closed;
     private int writes;
     private int syncs;
     private RuntimeException failure;
 
-    MemoryStore(NavigableMap<byte[], byte[]> disk) {
+    public MemoryStore(NavigableMap<byte[], byte[]> disk) {
         this.disk = disk;
     }
 
     /** An empty disk, ordered as the contract requires. */
-    static NavigableMap<byte[], byte[]> emptyDisk() {
+    public static NavigableMap<byte[], byte[]> emptyDisk() {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
 

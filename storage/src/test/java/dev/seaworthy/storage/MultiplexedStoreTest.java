@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.storage.log.MultiplexedStore;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.LogId;
 import java.nio.file.Path;
 import java.util.ArrayList;

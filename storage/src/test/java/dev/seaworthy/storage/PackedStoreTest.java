@@ -15,6 +15,7 @@ import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.log.LogWriter;
 import dev.seaworthy.storage.log.PackedStore;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.storage.log.PackedStore;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.rotation.LevelDbSequence;
 import dev.seaworthy.storage.rotation.RotatingStore;
 import java.io.IOException;

@@ -14,6 +14,8 @@ import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.log.LogWriter;
 import dev.seaworthy.storage.records.DurabilityMark;
+import dev.seaworthy.storage.records.HardStateRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.store.DatabaseVerifier;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;

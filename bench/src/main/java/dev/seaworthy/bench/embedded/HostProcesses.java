@@ -3,7 +3,7 @@ package dev.seaworthy.bench.embedded;
 import dev.seaworthy.bench.machine.MachineLimits;
 import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

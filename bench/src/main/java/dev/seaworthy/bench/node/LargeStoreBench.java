@@ -12,7 +12,7 @@ import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;

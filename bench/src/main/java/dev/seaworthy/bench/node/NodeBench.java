@@ -2,7 +2,7 @@ package dev.seaworthy.bench.node;
 
 import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.cli.node.LogStoreOption;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;

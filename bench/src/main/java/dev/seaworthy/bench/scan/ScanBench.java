@@ -4,7 +4,7 @@ import dev.seaworthy.bench.machine.MachineCpuTime;
 import dev.seaworthy.bench.machine.Spread;
 import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.service.EmbeddedCluster;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Files;

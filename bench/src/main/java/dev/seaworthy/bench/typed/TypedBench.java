@@ -8,7 +8,7 @@ import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import java.nio.file.Files;

@@ -3,13 +3,10 @@ package dev.seaworthy.checker.edn;
 import dev.seaworthy.checker.Keyword;
 import java.util.HexFormat;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
-/**
- * Writes values as EDN, each on one line. Stateless.
- *
- * @deprecated Internal to the checker; there is no replacement for applications.
- */
-@Deprecated(since = "0.3.0")
+/** Writes values as EDN, each on one line. Stateless. */
+@ApiStatus.Internal
 public final class EdnText {
     private static final int FIRST_PRINTABLE = 0x20;
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Converts histories that use Jepsen's independent keys: tests of many objects, in which every value is a pair
@@ -17,6 +18,7 @@ import java.util.Optional;
  * <p>Operations without an argument distinguish such keys from values that happen to be pairs: a read of a single
  * object is invoked with nil, a read of one of many with {@code [key nil]}.
  */
+@ApiStatus.Internal
 public final class IndependentKeys {
     private static final List<String> WITHOUT_ARGUMENT =
             List.of("read", "get", "delete", "dequeue", "drain", "generate", "acquire", "release");

@@ -6,14 +6,13 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Represents sets and maps as lists. Histories compare values by {@code equals}, but the members of a set may come in
  * any order. Sorting them turns equal sets into equal lists. Stateless.
- *
- * @deprecated Internal to the checker; there is no replacement for applications.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class Unordered {
     private static final List<Class<?>> TYPES =
             List.of(Boolean.class, Long.class, Double.class, String.class, Keyword.class);

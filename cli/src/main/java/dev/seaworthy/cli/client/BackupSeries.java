@@ -2,7 +2,7 @@ package dev.seaworthy.cli.client;
 
 import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.server.repair.BackupFiles;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -22,7 +22,7 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;

@@ -21,7 +21,7 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.repair.StoppedMember;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.runtime.OutcomeListener;
 import dev.seaworthy.typed.runtime.ScratchMachine;
 import io.grpc.Status;

@@ -1,7 +1,7 @@
 package dev.seaworthy.cli.common;
 
 import dev.seaworthy.server.repair.BackupFiles;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

@@ -1,7 +1,7 @@
 package dev.seaworthy.cli.disk;
 
 import dev.seaworthy.cli.common.ShutdownHook;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

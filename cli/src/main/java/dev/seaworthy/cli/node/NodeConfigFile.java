@@ -6,7 +6,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PemText;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;

@@ -19,9 +19,6 @@ public final class Consent {
     public static final String ALSO_READ = "The directory of another stopped member or host of the cluster, for what is"
             + " damaged or missing in --data. It is not changed. May be repeated; default: none.";
 
-    /** What releases before 0.3.0 asked for, and runbooks still contain. */
-    private static final String EARLIER_WORDS = "the others are gone for good";
-
     @Option(
             names = "--force-new-cluster",
             required = true,
@@ -47,7 +44,7 @@ public final class Consent {
 
     /** Whether the recovery may be carried out. */
     public boolean isGiven() {
-        return forceNewCluster && (WORDS.equals(confirmation) || EARLIER_WORDS.equals(confirmation));
+        return forceNewCluster && WORDS.equals(confirmation);
     }
 
     boolean accepts(Remedy.Accept loss) {

@@ -13,7 +13,7 @@ import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.service.SnapshotDownload;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.codec.Json;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package dev.seaworthy.cli.service;
 
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.common.ProgressLine;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.codec.Json;
 import dev.seaworthy.typed.runtime.StateInspector;
 import java.io.IOException;

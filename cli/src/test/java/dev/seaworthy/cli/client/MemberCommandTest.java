@@ -17,7 +17,7 @@ import dev.seaworthy.cli.node.RecoverCommand;
 import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.FileOwner;
+import dev.seaworthy.storage.files.FileOwner;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

@@ -16,11 +16,11 @@ import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.storage.AmnesiaException;
-import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.directory.Inspector;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,9 +53,9 @@ class CustomPartsTest {
             builder.logStore(STORE).peerTransport(network.transport(id));
         })) {
             for (long id = 1; id <= 3; id++) {
-                assertEquals(id, cluster.restart(id).propose(NOTHING).join()[0]);
+                assertEquals(id, cluster.restart(id).execute(NOTHING).join()[0]);
             }
-            assertEquals(4, cluster.addMember().propose(NOTHING).join()[0]);
+            assertEquals(4, cluster.addMember().execute(NOTHING).join()[0]);
             assertTrue(Files.exists(cluster.directory(4).resolve("custom-log/pairs")));
             assertTrue(Files.exists(cluster.directory(4).resolve("founders")));
         }
@@ -70,7 +70,7 @@ class CustomPartsTest {
 
         try (RaftServer server =
                 builder.stateMachine(new Counter()).logStore(STORE).start()) {
-            assertEquals(1, server.propose(NOTHING).join()[0]);
+            assertEquals(1, server.execute(NOTHING).join()[0]);
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.seaworthy.cli.custom;
 
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import dev.seaworthy.cli.embedded.CounterHost;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -22,7 +22,7 @@ import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;

@@ -24,11 +24,11 @@ abstract class CounterLogic implements CommandHandler {
     }
 
     static long propose(RaftServer server, String command) {
-        return number(server.propose(bytes(command)).join());
+        return number(server.execute(bytes(command)).join());
     }
 
     static long read(RaftServer server) {
-        return number(server.read(new byte[0]).join());
+        return number(server.query(new byte[0]).join());
     }
 
     static long metric(RaftServer server, String name) {

@@ -168,7 +168,7 @@ class DegradedDatabaseTest {
             RaftServer damaged = cluster.server(leader % 3 + 1);
             intact.removeMember(damaged.nodeId() % 3 + 1).join();
             unreadableMember.set(damaged.nodeId());
-            var _ = damaged.readLocal(new byte[0]);
+            var _ = damaged.queryNearest(new byte[0]);
             repairBegun.join();
 
             try {

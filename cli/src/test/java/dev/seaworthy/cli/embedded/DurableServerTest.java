@@ -22,9 +22,9 @@ import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.DirectoryInUseException;
-import dev.seaworthy.storage.DirectoryLock;
+import dev.seaworthy.storage.files.Directories;
+import dev.seaworthy.storage.files.DirectoryLock;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -78,7 +78,7 @@ class DurableServerTest {
     private static List<CompletableFuture<byte[]>> add(RaftServer server, int count) {
         return IntStream.range(0, count)
                 .parallel()
-                .mapToObj(i -> server.propose(bytes("add")))
+                .mapToObj(i -> server.execute(bytes("add")))
                 .toList();
     }
 
@@ -250,10 +250,10 @@ class DurableServerTest {
             await(() -> read(server) == 1100);
         }
         try (RaftServer server = alone(LevelDbCounter::new).start()) {
-            Throwable failure = assertThrows(CompletionException.class, server.read(bytes("bad"))::join)
+            Throwable failure = assertThrows(CompletionException.class, server.query(bytes("bad"))::join)
                     .getCause();
             assertEquals(StateMachineException.Kind.REFUSED, ((StateMachineException) failure).kind());
-            assertEquals(1100, number(server.readLocal(new byte[0]).join()));
+            assertEquals(1100, number(server.queryNearest(new byte[0]).join()));
             assertEquals(1, metric(server, "durable_failures"));
             // The end of the first session may be new.
             assertTrue(metric(server, "durable_commands") <= 1);

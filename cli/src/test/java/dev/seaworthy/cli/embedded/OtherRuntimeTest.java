@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ProposalOutcome;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;

@@ -19,7 +19,7 @@ import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,8 +82,8 @@ class RaftServerTest {
             }
 
             for (RaftServer server : cluster.servers()) {
-                assertEquals(2, number(server.propose(bytes("version"), 2).join()));
-                assertThrows(CompletionException.class, server.propose(bytes("version"), 3)::join);
+                assertEquals(2, number(server.execute(bytes("version"), 2).join()));
+                assertThrows(CompletionException.class, server.execute(bytes("version"), 3)::join);
                 long before = read(server);
                 BlockingQueue<Long> all = new LinkedBlockingQueue<>();
                 BlockingQueue<Long> later = new LinkedBlockingQueue<>();

@@ -16,7 +16,7 @@ import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.RaftServer;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,13 +6,15 @@ import dev.seaworthy.client.SeaworthyClient;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ReadOutcome;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.RaftServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +65,7 @@ final class UpgradedProcess {
             byte[] add = CounterLogic.bytes("add");
             for (long round = 1; System.in.available() == 0; round++) {
                 node.propose(add).join();
-                member.propose(add).join();
+                member.execute(add).join();
                 groups.group(GROUP).execute(add).join();
                 store.put("k" + round % 50, "v" + round)
                         .exceptionally(unknown -> null)
@@ -94,7 +96,7 @@ final class UpgradedProcess {
         return RaftNode.builder()
                 .identity(1, new Member(id, id))
                 .directory(directory)
-                .stateMachine(new KvStateMachine())
+                .stateMachine(new ByteCounter())
                 .listen(addresses.get(id))
                 .addresses(addresses)
                 .start();
@@ -102,5 +104,31 @@ final class UpgradedProcess {
 
     private static Map<Long, HostPort> addresses(String[] args, int set) {
         return IDS.stream().collect(Collectors.toMap(id -> id, id -> HostPort.parse(args[(int) (1 + 3L * set + id)])));
+    }
+
+    /** The process runs on several releases, so it uses only their supported API. */
+    private static final class ByteCounter implements StateMachine {
+        private byte count;
+
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            return new byte[] {++count};
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return new byte[] {count};
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            byte captured = count;
+            return out -> out.write(captured);
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            count = (byte) in.read();
+        }
     }
 }

@@ -8,7 +8,7 @@ import dev.seaworthy.cli.ClassCache;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

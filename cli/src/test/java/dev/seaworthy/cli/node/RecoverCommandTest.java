@@ -11,18 +11,18 @@ import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.Inspection;
-import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.directory.Inspection;
+import dev.seaworthy.storage.directory.Inspector;
 import dev.seaworthy.storage.directory.RuntimeMarker;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -93,14 +93,6 @@ class RecoverCommandTest {
                     files.filter(it -> it.endsWith("CURRENT") || it.endsWith("native"))
                             .toList());
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"the others are gone for good", "the others are permanently lost"})
-    void confirmationOfEveryReleaseIsAccepted(String words) {
-        Shell.run("recover", "--force-new-cluster", "--config", config, "--confirm", words)
-                .expect(0);
-        assertNotEquals(before, DataDirectory.identityOf(data));
     }
 
     @Test

@@ -3,8 +3,8 @@ package dev.seaworthy.cli.platform;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.service.RaftServer;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.files.Directories;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,12 +45,12 @@ public final class CountingMember implements StateMachine {
                     .stateMachine(new CountingMember())
                     .start();
             for (int i = 0; i < COMMANDS; i++) {
-                server.propose(new byte[50_000]).join();
+                server.execute(new byte[50_000]).join();
                 if (i == COMMANDS / 2) {
                     server.takeSnapshot().join();
                 }
             }
-            counts.add(ByteBuffer.wrap(server.read(new byte[0]).join()).getLong());
+            counts.add(ByteBuffer.wrap(server.query(new byte[0]).join()).getLong());
             if (deletes) {
                 server.close();
             }

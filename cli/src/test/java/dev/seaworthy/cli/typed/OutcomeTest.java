@@ -13,7 +13,7 @@ import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.RaftServer;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.RejectedException;
 import dev.seaworthy.typed.Service;

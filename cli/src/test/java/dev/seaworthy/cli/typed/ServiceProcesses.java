@@ -14,7 +14,7 @@ import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Files;

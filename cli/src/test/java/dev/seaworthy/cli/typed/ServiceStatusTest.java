@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.client.GroupClient;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.service.EmbeddedGroupCluster;

@@ -11,7 +11,7 @@ import dev.seaworthy.cli.service.StoredService;
 import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.EmbeddedCluster;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.store.Rows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.service.RaftServer;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.ServiceClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;

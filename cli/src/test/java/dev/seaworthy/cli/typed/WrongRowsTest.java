@@ -8,7 +8,7 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.node.NodeHalt;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.Table;

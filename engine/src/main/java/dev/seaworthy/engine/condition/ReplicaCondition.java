@@ -27,27 +27,13 @@ public record ReplicaCondition(
         boolean damaged,
         boolean snapshotWasDamaged) {
     /** No fault is known. */
-    public static final ReplicaCondition NORMAL = new ReplicaCondition(false, List.of(), List.of());
+    public static final ReplicaCondition NORMAL =
+            new ReplicaCondition(false, List.of(), List.of(), List.of(), List.of(), false, false);
 
     public ReplicaCondition {
         unresponsive = List.copyOf(unresponsive);
         divergences = List.copyOf(divergences);
         splitBrain = List.copyOf(splitBrain);
         cloned = List.copyOf(cloned);
-    }
-
-    /** Creates a condition without damage. */
-    public ReplicaCondition(
-            boolean stalled,
-            List<Member> unresponsive,
-            List<Divergence> divergences,
-            List<Member> splitBrain,
-            List<Member> cloned) {
-        this(stalled, unresponsive, divergences, splitBrain, cloned, false, false);
-    }
-
-    /** Creates a condition without a split brain or a clone. */
-    public ReplicaCondition(boolean stalled, List<Member> unresponsive, List<Divergence> divergences) {
-        this(stalled, unresponsive, divergences, List.of(), List.of());
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.engine.core;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Drives a {@link RaftCore} without a clock, so that it has finitely many states and all can be explored. Every event
@@ -10,10 +11,8 @@ import java.util.function.UnaryOperator;
  * protocol is here, and neither production nor simulation uses it.
  *
  * <p>Not thread-safe.
- *
- * @deprecated Internal to the engine. Use {@link RaftCore}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class ClocklessCore {
     /** The time of every event, in nanoseconds. */
     public static final long NOW = 0;

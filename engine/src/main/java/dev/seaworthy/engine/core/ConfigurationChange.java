@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.core;
 
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Computes the steps from one configuration to another (§6, thesis §4.1, §4.3).
@@ -8,10 +9,8 @@ import java.util.List;
  * <p>A change of at most one voter takes one step, because any majority of the old voters and any majority of the new
  * voters have a voter in common. Every other change goes through the joint configuration, in which decisions need both
  * majorities.
- *
- * @deprecated Internal to the engine. Request a change with {@link MembershipChange}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class ConfigurationChange {
     private ConfigurationChange() {}
 

@@ -22,11 +22,6 @@ public record HardState(long term, Member votedFor, long incarnation, boolean re
         this(term, votedFor, incarnation, recovering, null);
     }
 
-    /** The hard state of a replica that may start unless it has diverged. */
-    public HardState(long term, Member votedFor, long incarnation, boolean recovering, boolean diverged) {
-        this(term, votedFor, incarnation, recovering, diverged ? HaltCode.DIVERGED : null);
-    }
-
     public HardState {
         if (term < 0 || incarnation < 0) {
             throw new IllegalArgumentException(

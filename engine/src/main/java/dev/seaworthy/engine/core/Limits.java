@@ -94,36 +94,6 @@ public record Limits(
         }
     }
 
-    /** Creates limits by which followers learn of a commit with the next heartbeat. */
-    public Limits(
-            long electionTimeoutMinNanos,
-            long electionTimeoutMaxNanos,
-            long heartbeatNanos,
-            int appendBytesMax,
-            int appendEntriesMax,
-            int inflightMessagesMax,
-            long inflightBytesMax,
-            long uncommittedBytesMax,
-            int entryBytesMax,
-            int chunkBytesMax,
-            int trailingEntries,
-            long diskStallNanos) {
-        this(
-                electionTimeoutMinNanos,
-                electionTimeoutMaxNanos,
-                heartbeatNanos,
-                appendBytesMax,
-                appendEntriesMax,
-                inflightMessagesMax,
-                inflightBytesMax,
-                uncommittedBytesMax,
-                entryBytesMax,
-                chunkBytesMax,
-                trailingEntries,
-                diskStallNanos,
-                0);
-    }
-
     /** The values of a copy. */
     private static final class Draft {
         private long electionTimeoutMinNanos;

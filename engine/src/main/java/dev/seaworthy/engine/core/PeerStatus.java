@@ -28,32 +28,6 @@ public record PeerStatus(
         long snapshotOffset,
         int capabilities) {
 
-    /** Creates the status of a member that has announced nothing. */
-    public PeerStatus(
-            Member member,
-            Replication replication,
-            long matchIndex,
-            long nextIndex,
-            int inflightMessages,
-            long inflightBytes,
-            long contactNanos,
-            boolean caughtUp,
-            long incarnation,
-            long snapshotOffset) {
-        this(
-                member,
-                replication,
-                matchIndex,
-                nextIndex,
-                inflightMessages,
-                inflightBytes,
-                contactNanos,
-                caughtUp,
-                incarnation,
-                snapshotOffset,
-                Capabilities.NONE);
-    }
-
     /** How a leader brings a member up to date. */
     public enum Replication {
         /** One message at a time, to find where the logs agree. */

@@ -48,50 +48,6 @@ public record Status(
         List<PeerStatus> peers,
         long lastTerm) {
 
-    /** Creates a status whose {@code lastTerm} is 0. */
-    public Status(
-            Member self,
-            RoleName role,
-            long term,
-            long leaderId,
-            long firstIndex,
-            long lastIndex,
-            long durableIndex,
-            long commitIndex,
-            long snapshotIndex,
-            long configurationIndex,
-            Configuration configuration,
-            boolean configurationCommitted,
-            long incarnation,
-            boolean recovering,
-            DiskCondition disk,
-            int pendingReads,
-            long uncommittedBytes,
-            Member transferTarget,
-            List<PeerStatus> peers) {
-        this(
-                self,
-                role,
-                term,
-                leaderId,
-                firstIndex,
-                lastIndex,
-                durableIndex,
-                commitIndex,
-                snapshotIndex,
-                configurationIndex,
-                configuration,
-                configurationCommitted,
-                incarnation,
-                recovering,
-                disk,
-                pendingReads,
-                uncommittedBytes,
-                transferTarget,
-                peers,
-                0);
-    }
-
     static Status of(CoreState state) {
         Leader leader = state.role instanceof Leader own ? own : null;
         return new Status(

@@ -6,12 +6,14 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The binary format of a configuration in the log: a version byte, then the voters, the outgoing voters and the
  * learners. Each list is a 16-bit count followed by that many pairs of 64-bit node id and disk id. Big-endian.
  * Stateless and thread-safe.
  */
+@ApiStatus.Internal
 public final class ConfigurationCodec {
     private static final byte VERSION = 1;
     private static final int MEMBER_BYTES = 16;

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryKind;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Consecutive entries with their payloads, as carried by a message or a storage batch. Immutable. The core sees it only
@@ -11,6 +12,7 @@ import java.util.List;
  *
  * @param entries in ascending order of index, without gaps
  */
+@ApiStatus.Internal
 public record EntryBatch(List<LogEntry> entries) implements Entries {
     @Override
     public int count() {

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.entry;
 
 import dev.seaworthy.engine.core.Chunk;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A chunk of a snapshot with its bytes, as carried by a message. The core sees it only as {@link Chunk}, without the
@@ -8,6 +9,7 @@ import dev.seaworthy.engine.core.Chunk;
  *
  * @param content its bytes, never changed after construction
  */
+@ApiStatus.Internal
 public record SnapshotChunk(byte[] content) implements Chunk {
     @Override
     public int bytes() {

@@ -405,7 +405,8 @@ public final class GroupHost {
                     group.core().status(),
                     group.appliedIndex(),
                     fence.isEmpty() ? group.detail() : fence,
-                    group.condition());
+                    group.condition(),
+                    null);
         }
         GroupStatus.State state;
         if (group != null && group.isHalted()) {
@@ -424,7 +425,8 @@ public final class GroupHost {
             boolean known = group != null || placement != null || catalog.isDeleted(groupId);
             state = known ? GroupStatus.State.NOT_HOSTED : GroupStatus.State.UNKNOWN;
         }
-        return new GroupStatus(groupId, state, placement, null, 0, group == null ? "" : group.detail());
+        return new GroupStatus(
+                groupId, state, placement, null, 0, group == null ? "" : group.detail(), ReplicaCondition.NORMAL, null);
     }
 
     /** Up to {@code limit} groups of this host's copy of the catalog with an id above this one, in ascending order. */

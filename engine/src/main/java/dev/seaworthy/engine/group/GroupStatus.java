@@ -24,23 +24,6 @@ public record GroupStatus(
         String detail,
         ReplicaCondition condition,
         HaltCode halt) {
-    /** Creates a status without the cause of a halt. */
-    public GroupStatus(
-            long groupId,
-            State state,
-            GroupPlacement placement,
-            Status replica,
-            long appliedIndex,
-            String detail,
-            ReplicaCondition condition) {
-        this(groupId, state, placement, replica, appliedIndex, detail, condition, null);
-    }
-
-    /** Creates a status with the normal condition. */
-    public GroupStatus(
-            long groupId, State state, GroupPlacement placement, Status replica, long appliedIndex, String detail) {
-        this(groupId, state, placement, replica, appliedIndex, detail, ReplicaCondition.NORMAL);
-    }
 
     /** The state of a group on a host. */
     public enum State {

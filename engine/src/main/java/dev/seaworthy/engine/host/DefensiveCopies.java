@@ -1,13 +1,13 @@
 package dev.seaworthy.engine.host;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * Calls a state machine without sharing arrays with it. The bytes of a command are also those that the log sends to
  * other replicas and, after a restart, applies again: a state machine that changed them would be the only one to have
  * executed the original command. State machines that {@linkplain StateMachine#sharesArrays share arrays} get no copies.
- *
- * @deprecated Internal to the engine, which copies arrays unless {@link StateMachine#sharesArrays} is true.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class DefensiveCopies {
     private DefensiveCopies() {}
 

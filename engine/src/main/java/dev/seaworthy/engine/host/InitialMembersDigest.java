@@ -6,12 +6,14 @@ import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.Member;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The members that a cluster began with, as a 64-bit digest. It belongs to the cluster's identity: nodes that were
  * formatted with different initial members can elect leaders of their own and decide independently of each other,
  * whatever their cluster id is. The digest never changes, however often the membership does. Stateless and thread-safe.
  */
+@ApiStatus.Internal
 public final class InitialMembersDigest {
     /**
      * The digest of a node that does not know the initial members yet: it has joined later, or an earlier release

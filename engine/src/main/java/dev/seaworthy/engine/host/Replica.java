@@ -275,16 +275,6 @@ public final class Replica {
     }
 
     /**
-     * Runs with a budget of the deprecated type.
-     *
-     * @deprecated Use {@link #run(long, WorkBudget)}.
-     */
-    @Deprecated(since = "0.3.0")
-    public void run(long now, Pace pace) {
-        run(now, new PaceAdapter(pace));
-    }
-
-    /**
      * Like {@link #run(long)}, but leaves work on the state machine to the next run once the budget is used.
      * {@link #nextDeadlineNanos} is then now.
      */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads the fields of a snapshot that may be damaged. Throws an {@link IllegalArgumentException} if a field is out of
@@ -11,10 +12,8 @@ import java.util.Arrays;
  * sizes: it allocates memory only as bytes actually arrive. Numbers are big-endian.
  *
  * <p>Reads no further in the stream than requested, unless it is {@link #buffered}. Not thread safe.
- *
- * @deprecated Internal to the engine. Use {@link java.io.DataInputStream}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class SnapshotInput {
     private static final int BUFFER_BYTES = 8 << 10;
     /** An array is at most this many times as large as the bytes that have arrived for it, or as the buffer. */

@@ -5,16 +5,15 @@ import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes the fields of a snapshot for {@link SnapshotInput} through a buffer, with numbers big-endian. A state machine
  * inside another one shares the buffer by using {@link #over}.
  *
  * <p>Must be flushed at the end. Not thread safe: unlike the JDK's streams, it takes no lock for each byte.
- *
- * @deprecated Internal to the engine. Use {@link java.io.DataOutputStream}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class SnapshotOutput extends OutputStream {
     private static final int BUFFER_BYTES = 2 << 10;
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An event of a replica: a name and fields in a fixed order.
@@ -15,6 +16,7 @@ import java.util.Locale;
  * @param name what happened, in lower case with hyphens
  * @param fields the details of the event
  */
+@ApiStatus.Internal
 public record TraceEvent(String name, List<Field> fields) {
     /** A key and its value. */
     public record Field(String key, Object value) {}

@@ -3,7 +3,6 @@ package dev.seaworthy.engine.wire;
 import dev.seaworthy.engine.core.Member;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A frame between the services of two replicas, which the consensus core never sees. It may be sent only to a member
@@ -12,7 +11,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param body from its position to its limit; at least one byte
  * @param forExtension whether it is for an extension of the replica, instead of the service around it
  */
-@ApiStatus.Internal
 public record ServiceFrame(Member from, Member to, long term, ByteBuffer body, boolean forExtension) {
     /** A frame for the service around a replica. */
     public ServiceFrame(Member from, Member to, long term, ByteBuffer body) {

@@ -55,4 +55,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.engine.wire.FrameCodec}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.engine.wire;
+
+import org.jetbrains.annotations.ApiStatus;

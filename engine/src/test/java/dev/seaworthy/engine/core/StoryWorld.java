@@ -34,8 +34,8 @@ import java.util.TreeMap;
  * </pre>
  */
 final class StoryWorld {
-    static final Limits LIMITS =
-            new Limits(150_000_000L, 300_000_000L, 50_000_000L, 1000, 10, 4, 2000, 5000, 1500, 100, 0, 1_000_000_000L);
+    static final Limits LIMITS = new Limits(
+            150_000_000L, 300_000_000L, 50_000_000L, 1000, 10, 4, 2000, 5000, 1500, 100, 0, 1_000_000_000L, 0);
 
     private static final int ROUNDS_MAX = 1000;
 

@@ -24,7 +24,6 @@ class InitialMembersDigestTest {
     @Test
     void theDigestNeverChanges() {
         assertEquals(4680950346931665190L, InitialMembersDigest.of(TWO));
-        assertEquals(4680950346931665190L, Founders.digest(TWO));
         assertEquals(
                 "1ebe410450d5724090ef268892701da3",
                 new Digest().add(1).add(new byte[] {1, 2, 3, 4, 5, 6, 7, 8, -9}).hex());

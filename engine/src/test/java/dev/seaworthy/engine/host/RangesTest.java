@@ -34,8 +34,8 @@ class RangesTest {
         between(1, 9, n -> USUAL.withTimeoutsNanos(n, 10, 20));
         from(11, n -> USUAL.withTimeoutsNanos(1, 10, n));
         from(1, n -> USUAL.withAppendBytesMax((int) n));
-        from(1, n -> new Limits(2, 3, 1, 1, (int) n, 1, 1, 1, 1, 1, 0, 3));
-        from(1, n -> new Limits(2, 3, 1, 1, 1, (int) n, 1, 1, 1, 1, 0, 3));
+        from(1, n -> new Limits(2, 3, 1, 1, (int) n, 1, 1, 1, 1, 1, 0, 3, 0));
+        from(1, n -> new Limits(2, 3, 1, 1, 1, (int) n, 1, 1, 1, 1, 0, 3, 0));
         from(1, USUAL::withInflightBytesMax);
         from(1, USUAL::withUncommittedBytesMax);
         from(1, n -> USUAL.withEntryBytesMax((int) n));

@@ -28,7 +28,7 @@ import java.util.List;
  * the events its observer sees.
  */
 final class ReplicaHarness implements Transport, ReplicaObserver {
-    static final Limits LIMITS = new Limits(150, 300, 50, 1000, 10, 4, 2000, 5000, 1500, 10, 2, 100_000);
+    static final Limits LIMITS = new Limits(150, 300, 50, 1000, 10, 4, 2000, 5000, 1500, 10, 2, 100_000, 0);
 
     final MemoryDisk disk;
     final Ledger ledger = new Ledger();

@@ -36,28 +36,6 @@ class WorkBudgetTest {
     }
 
     @Test
-    void deprecatedPaceLimitsCommandsAndQueriesSeparately() {
-        Pace pace = new Pace() {
-            @Override
-            public boolean goesOnApplying(int done) {
-                return done < 3;
-            }
-
-            @Override
-            public boolean goesOnAnswering(int done) {
-                return done < 1;
-            }
-        };
-        ReplicaHarness node = ReplicaHarness.started(3);
-        node.receive(ReplicaHarness.append(2, 1, EntryId.ZERO, 5, "abcde"));
-        node.readAt("a", 0);
-        node.readAt("b", 0);
-        node.replica.run(node.now, pace);
-        assertEquals(3, node.replica.appliedIndex());
-        assertEquals(1, node.outcomes.size());
-    }
-
-    @Test
     void slowQueriesAreAnsweredInSeveralRuns() {
         ReplicaHarness node = ReplicaHarness.leader();
         for (String query : List.of("a", "b", "c")) {

@@ -4,7 +4,6 @@ import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.kv.Decoder;
 import dev.seaworthy.kv.Encoder;
 import dev.seaworthy.kv.KeyValue;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.KvReply.AuthReply;

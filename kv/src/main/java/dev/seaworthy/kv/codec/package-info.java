@@ -1,4 +1,4 @@
-/** The parts of {@link dev.seaworthy.kv.KvCodec} for users and for replies. Not part of the supported API. */
+/** The parts of {@link dev.seaworthy.kv.codec.KvCodec} for users and for replies. Not part of the supported API. */
 @ApiStatus.Internal
 package dev.seaworthy.kv.codec;
 

@@ -1,6 +1,6 @@
 package dev.seaworthy.kv.members;
 
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,6 @@ import dev.seaworthy.kv.ComputedList;
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.EventBatch;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,6 @@ package dev.seaworthy.kv.mvcc;
 
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.ComputedList;
-import dev.seaworthy.kv.StoreLimits;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package dev.seaworthy.kv.mvcc;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.Put;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
 import java.util.List;

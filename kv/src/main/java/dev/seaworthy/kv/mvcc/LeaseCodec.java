@@ -2,8 +2,8 @@ package dev.seaworthy.kv.mvcc;
 
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.engine.session.SnapshotOutput;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.store.KvStateMachine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.seaworthy.kv.mvcc;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.SortedTree;
 import dev.seaworthy.kv.Lease;
-import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.tree.CountedTree;
 import dev.seaworthy.kv.tree.TreeBuilder;
 import java.util.ArrayList;

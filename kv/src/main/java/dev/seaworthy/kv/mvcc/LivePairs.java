@@ -1,7 +1,6 @@
 package dev.seaworthy.kv.mvcc;
 
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.Collections;
 import java.util.Iterator;

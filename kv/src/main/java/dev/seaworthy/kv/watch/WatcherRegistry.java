@@ -2,7 +2,7 @@ package dev.seaworthy.kv.watch;
 
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.Identity;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import java.util.List;
 
 /**

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.codec.KvCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,15 +5,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Limits repeated warnings: the first is logged immediately, later ones at most once a minute, with the number
  * suppressed in between. Memory is bounded, because strangers can cause warnings: if too many different ones occur at
  * once, new ones share one entry. Thread-safe.
- *
- * @deprecated Internal to the node; there is no replacement for applications.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class Complaints {
     static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
     static final int KEYS_MAX = 256;

@@ -17,13 +17,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
+import org.jetbrains.annotations.ApiStatus;
 
-/**
- * Explains network failures in words: the probable cause, and what to do.
- *
- * @deprecated Internal to the node; there is no replacement for applications.
- */
-@Deprecated(since = "0.3.0")
+/** Explains network failures in words: the probable cause, and what to do. */
+@ApiStatus.Internal
 public final class Diagnosis {
     /** What the JDK says of a caller without a certificate; later releases begin with the name of the alert. */
     public static final String NO_CERTIFICATE = "Empty client certificate chain";

@@ -2,15 +2,13 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.InitialMembersDigest;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a node knows of the members that its cluster began with, and what follows if another node knows better. Nodes
  * with different founders refuse each other: each side could have decided without the other.
- *
- * @deprecated Internal to the node. Use {@link dev.seaworthy.node.RaftNode}, or implement
- *     {@link dev.seaworthy.engine.host.Transport}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public interface Founding {
     /** The founders are unknown, and no peer is refused because of them. */
     Founding UNKNOWN = new Founding() {};

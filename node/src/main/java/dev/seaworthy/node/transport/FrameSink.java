@@ -1,14 +1,10 @@
 package dev.seaworthy.node.transport;
 
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus;
 
-/**
- * Receives frames.
- *
- * @deprecated Internal to the node. Use {@link dev.seaworthy.node.RaftNode}, or implement
- *     {@link dev.seaworthy.engine.host.Transport}.
- */
-@Deprecated(since = "0.3.0")
+/** Receives frames. */
+@ApiStatus.Internal
 public interface FrameSink {
     /**
      * Takes a complete frame whose checksum is correct. Called by the transport's thread; must not block.

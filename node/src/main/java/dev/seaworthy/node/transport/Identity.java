@@ -2,6 +2,7 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.wire.FrameCodec;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The identity that a node presents to others.
@@ -9,10 +10,8 @@ import dev.seaworthy.engine.wire.FrameCodec;
  * @param clusterId the cluster id; members of different clusters never communicate
  * @param member the node id and disk id
  * @param capabilities the features its release supports, as {@link dev.seaworthy.engine.core.Capabilities} bits
- * @deprecated Internal to the node. Use {@link dev.seaworthy.node.RaftNode}, or implement
- *     {@link dev.seaworthy.engine.host.Transport}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public record Identity(long clusterId, Member member, int capabilities) {
     public Identity {
         if ((capabilities & ~FrameCodec.CAPABILITIES_MAX) != 0) {

@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An {@link SslContext} that delegates to the latest context: changes affect only connections made afterwards.
  * Thread-safe.
- *
- * @deprecated Internal to the transport. Configure TLS with {@link TlsFiles}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class LatestTls extends SslContext {
     private final Supplier<SslContext> latest;
 

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,13 +39,10 @@ import org.slf4j.LoggerFactory;
  * connections are served by one thread. The package description covers guarantees and security.
  *
  * <p>All methods may be called from any thread.
- *
- * @deprecated Internal to the node. Use {@link dev.seaworthy.node.RaftNode}, or implement
- *     {@link dev.seaworthy.engine.host.Transport}.
  */
-@Deprecated(since = "0.3.0")
 // Failed writes and closes are reported by events of the channel.
 @SuppressWarnings("FutureReturnValueIgnored")
+@ApiStatus.Internal
 public final class NettyTransport implements PeerNetwork, Transport, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
 

@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The nodes that certificates name, each with a URI among its subject alternative names: {@code seaworthy:node:3}. A
  * certificate that names any node is valid for no other.
- *
- * @deprecated Internal to the transport. Configure TLS with {@link TlsFiles}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class NodeNames {
     private static final String NODE_NAME = "seaworthy:node:";
     private static final int URI_NAME = 6;

@@ -1,14 +1,13 @@
 package dev.seaworthy.node.transport;
 
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Recognizes the content of a PEM file where its path belongs, an easy slip with a secret in an environment variable.
  * It may be a private key, so it must not get into messages, as the name of a file that does not exist would.
- *
- * @deprecated Internal to the transport. Configure TLS with {@link TlsFiles}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class PemText {
     /**
      * The begin of a PEM text, the same in Base64, and private keys without that begin, whose first bytes are the same

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +20,8 @@ import org.slf4j.LoggerFactory;
  * the previous object in use. Thread-safe, except {@link #reloadIfChanged}.
  *
  * @param <T> the type of the object
- * @deprecated Internal to the transport. Configure TLS with {@link TlsFiles}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class ReloadedTls<T> {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadedTls.class);
 

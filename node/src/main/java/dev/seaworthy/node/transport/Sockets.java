@@ -30,15 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 
 /**
  * Selects Netty's TCP implementation for this process: native epoll if its library can be loaded, otherwise the JDK's
  * selectors. An event loop and its channels must use the same one. Works with Netty 4.1 and 4.2.
- *
- * @deprecated Internal to the node; there is no replacement for applications.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class Sockets {
     private static final boolean EPOLL = loadEpoll();
 

@@ -13,6 +13,7 @@ import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
 import java.util.List;
 import javax.net.ssl.TrustManager;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A certificate with its matching key, and the trusted authorities.
@@ -20,9 +21,8 @@ import javax.net.ssl.TrustManager;
  * @param key the private key of the first certificate; null if there is none
  * @param chain this node's certificate, followed by any intermediate certificates; empty for a client without one
  * @param authorities the trusted authorities
- * @deprecated Internal to the transport. Configure TLS with {@link TlsFiles}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public record TlsParts(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities) {
     public TlsParts {
         chain = List.copyOf(chain);

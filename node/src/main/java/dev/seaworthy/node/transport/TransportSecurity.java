@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How the connections between members are secured.
@@ -13,9 +14,8 @@ import java.util.Objects;
  * @param plaintextAnywhere whether plaintext may leave the loopback interface: anyone who can reach the port can then
  *     read the data and impersonate a member
  * @param port further settings of the port
- * @deprecated Internal to the transport. Configure TLS with {@link TlsFiles}.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public record TransportSecurity(TlsFiles files, boolean plaintextAnywhere, PeerPortOptions port) {
     /** Plaintext, and therefore only on the loopback interface. */
     public static final TransportSecurity LOOPBACK = new TransportSecurity(null, false);

@@ -12,7 +12,7 @@ import dev.seaworthy.engine.host.WorkBudget;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.Put;
-import dev.seaworthy.kv.StoreLimits;
+import dev.seaworthy.kv.mvcc.StoreLimits;
 import dev.seaworthy.server.TestCluster.Pending;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;

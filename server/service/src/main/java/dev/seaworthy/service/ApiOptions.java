@@ -47,8 +47,8 @@ public record ApiOptions(
      * Progress notifications every 10 minutes; tokens expire after an hour without use; requests of 1.5 MiB; 128
      * operations; {@link AutoCompaction#DEFAULT}.
      */
-    public static final ApiOptions DEFAULT =
-            new ApiOptions(Duration.ofMinutes(10), Duration.ofHours(1), 3 << 19, 128, AutoCompaction.DEFAULT);
+    public static final ApiOptions DEFAULT = new ApiOptions(
+            Duration.ofMinutes(10), Duration.ofHours(1), 3 << 19, 128, AutoCompaction.DEFAULT, Passwords.COST_MIN);
 
     /** @throws IllegalArgumentException if a value is out of range; the message names the option */
     public ApiOptions {
@@ -58,16 +58,6 @@ public record ApiOptions(
         requireInRange("max-txn-ops", maxTxnOps, 1, TXN_OPS_CEILING);
         Objects.requireNonNull(autoCompaction, "autoCompaction");
         requireInRange("bcrypt-cost", bcryptCost, Passwords.COST_MIN, Passwords.COST_MAX);
-    }
-
-    /** With the default cost of password hashes, 10. */
-    public ApiOptions(
-            Duration watchProgressNotifyInterval,
-            Duration authTokenTtl,
-            int maxRequestBytes,
-            int maxTxnOps,
-            AutoCompaction autoCompaction) {
-        this(watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, maxTxnOps, autoCompaction, Passwords.COST_MIN);
     }
 
     private static void requireInRange(String option, int value, int min, int max) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Where and how a member serves clients, independently of its connections to other members. Immutable.
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param certificates what the encrypted listeners ask of clients
  * @param restrictions the versions and cipher suites that they offer
  */
+@ApiStatus.Internal
 public record ClientEndpoints(
         List<Listener> listeners,
         List<String> advertisedUrls,

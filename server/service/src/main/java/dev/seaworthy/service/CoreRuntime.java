@@ -2,9 +2,9 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.ServiceChannel;
 import dev.seaworthy.node.transport.HostPort;

@@ -41,12 +41,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A blocking client for etcd's messages, which the command line uses. It fails over between members, and never repeats
  * a mutation that may have been executed. Applications use {@link dev.seaworthy.client.SeaworthyClient}, which runs on
  * the same core. Thread-safe.
  */
+@ApiStatus.Internal
 public final class KvClient implements AutoCloseable {
     private static final long SEND_SECONDS = 6;
 
@@ -166,18 +168,6 @@ public final class KvClient implements AutoCloseable {
      */
     public <Q extends Message, R extends Message> R callMutating(MethodDescriptor<Q, R> method, Q request) {
         return submit(Rpc.unary(method, request), RetryPolicy.WRITE, timeout).awaitResponse(method, request, false);
-    }
-
-    /** @deprecated Use {@link #callIdempotent}. */
-    @Deprecated(since = "0.3.0")
-    public <Q extends Message, R extends Message> R ask(MethodDescriptor<Q, R> method, Q request) {
-        return callIdempotent(method, request);
-    }
-
-    /** @deprecated Use {@link #callMutating}. */
-    @Deprecated(since = "0.3.0")
-    public <Q extends Message, R extends Message> R change(MethodDescriptor<Q, R> method, Q request) {
-        return callMutating(method, request);
     }
 
     BlockingRequest submit(Rpc<?, ?> rpc, RetryPolicy policy, Duration limit) {

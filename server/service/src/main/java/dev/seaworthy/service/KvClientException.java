@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A request failed or its outcome is unknown; the message explains this to people. */
+@ApiStatus.Internal
 public final class KvClientException extends RuntimeException {
     /** What is known about the request. */
     public enum Kind {

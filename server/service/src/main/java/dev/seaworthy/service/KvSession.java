@@ -22,6 +22,7 @@ import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A lease that is kept alive in the background, and what is held with it: locks and leaderships. All of them end when
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Made by {@link KvClient#session}. Thread-safe.
  */
+@ApiStatus.Internal
 public final class KvSession implements AutoCloseable {
     private final KvClient client;
     private final BlockingRequest keepAlive;

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A watch that outlives members: when one fails or loses the leader, it goes on at the next, from the event after the
  * last one, so that none is lost or comes twice. Thread-safe.
  */
+@ApiStatus.Internal
 public final class KvWatch implements AutoCloseable {
     private final CompletableFuture<Void> end;
 

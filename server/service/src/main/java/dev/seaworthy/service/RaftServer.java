@@ -171,26 +171,6 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
         return client.queryAt(query, minIndex);
     }
 
-    /** The former name of {@link #execute(byte[])}. */
-    public CompletableFuture<byte[]> propose(byte[] command) {
-        return execute(command);
-    }
-
-    /** The former name of {@link #execute(byte[], int)}. */
-    public CompletableFuture<byte[]> propose(byte[] command, int version) {
-        return execute(command, version);
-    }
-
-    /** The former name of {@link #query}. */
-    public CompletableFuture<byte[]> read(byte[] query) {
-        return query(query);
-    }
-
-    /** The former name of {@link #queryNearest}. */
-    public CompletableFuture<byte[]> readLocal(byte[] query) {
-        return queryNearest(query);
-    }
-
     /**
      * Like {@link RaftServerBuilder#leadershipListener}, for a listener that needs this server. If the member leads
      * already, the listener is called for that term.

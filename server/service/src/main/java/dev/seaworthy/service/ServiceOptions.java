@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The configuration of a member that serves clients. Start from {@link #of}. Immutable.
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  *     {@code clientsWithoutCertificate}
  * @param peerPort further settings of the port for members; not part of the supported API
  */
+@ApiStatus.Internal
 public record ServiceOptions(
         Path data,
         HostPort listenPeer,

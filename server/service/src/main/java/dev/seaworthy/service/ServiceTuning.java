@@ -9,6 +9,7 @@ import dev.seaworthy.node.transport.HostPort;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Options that most members leave at their defaults. Start from {@link #DEFAULT}. Immutable.
@@ -30,6 +31,7 @@ import java.util.Objects;
  * @param clientLimits how many connections and streams the member admits
  * @param electionPriority see {@link RaftServerBuilder#electionPriority}
  */
+@ApiStatus.Internal
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
         Map<Long, HostPort> clientRoutes,

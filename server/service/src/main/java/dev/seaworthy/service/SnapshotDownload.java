@@ -6,7 +6,7 @@ import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.backup.Backup;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;

@@ -13,7 +13,7 @@ import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ops.OpsOptions;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;

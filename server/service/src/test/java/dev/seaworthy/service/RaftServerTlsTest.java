@@ -32,8 +32,8 @@ class RaftServerTlsTest {
                                 .stateMachine(new NoOpStateMachine(applied::incrementAndGet)));
                 StateMachineClient plaintext = new StateMachineClient(cluster.connectOptions())) {
             RaftServer added = cluster.addMember();
-            added.propose(new byte[1]).join();
-            added.read(new byte[1]).join();
+            added.execute(new byte[1]).join();
+            added.query(new byte[1]).join();
 
             assertThrows(CompletionException.class, plaintext.execute(new byte[1], Duration.ofMillis(500))::join);
             assertEquals(2, applied.get());

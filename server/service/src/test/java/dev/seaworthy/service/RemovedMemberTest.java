@@ -88,13 +88,13 @@ class RemovedMemberTest {
                 EmbeddedCluster.start(home, 3, (id, builder) -> builder.stateMachine(new NoOpStateMachine(() -> {})))) {
             RaftServer server = cluster.server(1);
             for (RaftServer each : cluster.servers()) {
-                each.propose(new byte[1]).get();
+                each.execute(new byte[1]).get();
             }
             server.removeMember(server.nodeId()).get();
             server.removal().get();
             String failure = assertThrows(
                             ExecutionException.class,
-                            () -> server.readLocal(new byte[1]).get())
+                            () -> server.queryNearest(new byte[1]).get())
                     .getMessage();
             assertTrue(failure.contains("has been removed"), failure);
         }

@@ -9,7 +9,7 @@ import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.SeaworthyClient;
 import dev.seaworthy.client.SeaworthyException;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -108,7 +108,7 @@ public record CampaignResult(Totals totals, long violations, List<Finding> findi
     }
 
     private static Totals withoutCounts(long seeds, String hash) {
-        return new Totals(seeds, 0, 0, 0, 0, 0, 0, new TreeMap<>(), hash);
+        return new Totals(seeds, 0, 0, 0, 0, 0, 0, new TreeMap<>(), hash, new TreeMap<>(), new TreeMap<>());
     }
 
     private static String hashOf(long seed, String runHash) {

@@ -42,56 +42,6 @@ public record Totals(
         cases = Collections.unmodifiableSortedMap(new TreeMap<>(cases));
     }
 
-    /** Totals without probes. */
-    public Totals(
-            long seeds,
-            long events,
-            long virtualNanos,
-            long elections,
-            long commits,
-            long operations,
-            long unknownOperations,
-            SortedMap<String, Long> faults,
-            String hash) {
-        this(
-                seeds,
-                events,
-                virtualNanos,
-                elections,
-                commits,
-                operations,
-                unknownOperations,
-                faults,
-                hash,
-                Collections.emptySortedMap());
-    }
-
-    /** Totals without cases. */
-    public Totals(
-            long seeds,
-            long events,
-            long virtualNanos,
-            long elections,
-            long commits,
-            long operations,
-            long unknownOperations,
-            SortedMap<String, Long> faults,
-            String hash,
-            SortedMap<String, Long> probes) {
-        this(
-                seeds,
-                events,
-                virtualNanos,
-                elections,
-                commits,
-                operations,
-                unknownOperations,
-                faults,
-                hash,
-                probes,
-                Collections.emptySortedMap());
-    }
-
     /** The names of the probes that no run has hit, in alphabetical order. */
     public List<String> probesNeverHit() {
         return probes.keySet().stream().filter(name -> probes.get(name) == 0).toList();

@@ -2,9 +2,9 @@ package dev.seaworthy.sim.client;
 
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.model.Models;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.reference.KvReference;
 import java.util.Map;

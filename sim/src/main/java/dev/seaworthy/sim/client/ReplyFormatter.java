@@ -2,8 +2,8 @@ package dev.seaworthy.sim.client;
 
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.kv.KeyValue;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.sim.event.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

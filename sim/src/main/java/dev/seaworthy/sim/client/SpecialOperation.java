@@ -1,10 +1,10 @@
 package dev.seaworthy.sim.client;
 
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.UserQuery;
+import dev.seaworthy.kv.codec.KvCodec;
 
 /**
  * An operation of one client of the key-value store that is about a user, or about a key that may belong to one. No

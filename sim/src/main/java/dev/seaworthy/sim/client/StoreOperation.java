@@ -6,7 +6,6 @@ import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
@@ -15,6 +14,7 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.UserQuery;
+import dev.seaworthy.kv.codec.KvCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

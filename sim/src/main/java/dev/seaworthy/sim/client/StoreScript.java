@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.client;
 
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.WorkloadSpec;

@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.client;
 
 import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;

@@ -2,14 +2,14 @@ package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.storage.DiskFullException;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
-import dev.seaworthy.storage.SegmentFiles;
 import dev.seaworthy.storage.SegmentOptions;
-import dev.seaworthy.storage.SegmentStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
+import dev.seaworthy.storage.segment.SegmentFiles;
+import dev.seaworthy.storage.segment.SegmentStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

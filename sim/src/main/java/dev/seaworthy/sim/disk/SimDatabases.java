@@ -1,9 +1,9 @@
 package dev.seaworthy.sim.disk;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.PrefixedStore;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.rotation.DatabaseSequence;
 import dev.seaworthy.storage.rotation.RotatingStore;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.sim.kernel.DrawSequence;
-import dev.seaworthy.storage.SegmentFiles;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.segment.SegmentFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

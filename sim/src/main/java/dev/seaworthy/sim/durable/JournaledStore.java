@@ -4,7 +4,7 @@ import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -8,7 +8,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.World;
-import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;

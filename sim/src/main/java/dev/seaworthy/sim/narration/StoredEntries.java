@@ -7,7 +7,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.session.SessionCommand;
-import dev.seaworthy.kv.KvCodec;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.sim.client.CommandFormatter;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;

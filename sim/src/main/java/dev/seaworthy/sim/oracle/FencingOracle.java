@@ -9,8 +9,8 @@ import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Range;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;

@@ -184,7 +184,16 @@ public final class CanaryScenarios {
                                 ReplicaSpec.NO_LEASES)
                         .withDigestNanos(dice.chance(15) ? TIMEOUT_NANOS : null),
                 new NetworkSpec(50_000, dice.logUniform(20_000, 200_000), 0, 0, 0, 0, true, null, 1L << 20),
-                new DiskSpec(100_000, dice.logUniform(50_000, 500_000), 300_000, 5_000_000, 1L << 20, null, true),
+                new DiskSpec(
+                        100_000,
+                        dice.logUniform(50_000, 500_000),
+                        300_000,
+                        5_000_000,
+                        1L << 20,
+                        null,
+                        true,
+                        null,
+                        null),
                 machines,
                 SessionLimits.DEFAULT,
                 new WorkloadSpec(
@@ -199,7 +208,13 @@ public final class CanaryScenarios {
                         8 * TIMEOUT_NANOS),
                 plan.actions(),
                 plan.faults(),
-                plan.healNanos());
+                plan.healNanos(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     Scenario served() {

@@ -8,14 +8,13 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The settings in which a scenario differs from the plainest one, in words. For a shrunk scenario, these are the
  * settings without which it does not fail. Election timeouts, heartbeats and leases are reported elsewhere. Stateless.
- *
- * @deprecated Internal to the simulator; there is no replacement for applications.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class Departures {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double PPM_PER_PERCENT = 1e4;

@@ -32,39 +32,7 @@ public record DiskSpec(
 
     /** A disk whose log has no queue. */
     public DiskSpec(long syncMinNanos, long syncMeanNanos, long readMeanNanos, long snapshotMeanNanos) {
-        this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, null, null);
-    }
-
-    /** A disk that always has space for snapshots. */
-    public DiskSpec(
-            long syncMinNanos,
-            long syncMeanNanos,
-            long readMeanNanos,
-            long snapshotMeanNanos,
-            Long mergeBytesMax,
-            Integer queueBatchesMax) {
-        this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, mergeBytesMax, queueBatchesMax, null);
-    }
-
-    /** A disk whose marks are synced with their batches. */
-    public DiskSpec(
-            long syncMinNanos,
-            long syncMeanNanos,
-            long readMeanNanos,
-            long snapshotMeanNanos,
-            Long mergeBytesMax,
-            Integer queueBatchesMax,
-            Boolean snapshotsNeedSpace) {
-        this(
-                syncMinNanos,
-                syncMeanNanos,
-                readMeanNanos,
-                snapshotMeanNanos,
-                mergeBytesMax,
-                queueBatchesMax,
-                snapshotsNeedSpace,
-                null,
-                null);
+        this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, null, null, null, null, null);
     }
 
     public DiskSpec {

@@ -43,63 +43,9 @@ public record ReplicaSpec(
     private static final int DRIFT_BOUND_PPM = 1_000_000;
     private static final int ALL_PPM = 1_000_000;
 
-    /** A setup with a state machine that is always fast. */
+    /** A setup without any of the optional behaviors. */
     public ReplicaSpec(int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm) {
-        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, null);
-    }
-
-    /** A setup in which a start loads the whole log. */
-    public ReplicaSpec(int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm) {
-        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, null);
-    }
-
-    /** A setup with a snapshot every {@code snapshotEntries}, whatever it costs. */
-    public ReplicaSpec(
-            int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm, Long loadedBytesMax) {
-        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, loadedBytesMax, null, null);
-    }
-
-    /** A setup in which replicas compare no digests. */
-    public ReplicaSpec(
-            int snapshotEntries,
-            long logCacheBytesMax,
-            int leaseDriftPpm,
-            Integer slowTurnsPpm,
-            Long loadedBytesMax,
-            Long snapshotLogBytesMax,
-            InternalLimits internalLimits) {
-        this(
-                snapshotEntries,
-                logCacheBytesMax,
-                leaseDriftPpm,
-                slowTurnsPpm,
-                loadedBytesMax,
-                snapshotLogBytesMax,
-                internalLimits,
-                null);
-    }
-
-    /** A setup in which all replicas compute their digests alike. */
-    public ReplicaSpec(
-            int snapshotEntries,
-            long logCacheBytesMax,
-            int leaseDriftPpm,
-            Integer slowTurnsPpm,
-            Long loadedBytesMax,
-            Long snapshotLogBytesMax,
-            InternalLimits internalLimits,
-            Long digestNanos) {
-        this(
-                snapshotEntries,
-                logCacheBytesMax,
-                leaseDriftPpm,
-                slowTurnsPpm,
-                loadedBytesMax,
-                snapshotLogBytesMax,
-                internalLimits,
-                digestNanos,
-                null,
-                null);
+        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, null, null, null, null, null, null, null);
     }
 
     public ReplicaSpec {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Generates a scenario from a seed. Seeds are spread over several profiles, because no single distribution finds every
@@ -34,6 +35,7 @@ import java.util.Locale;
  * <p>All times are proportional to the election timeout, so that the number of events in a run hardly depends on it. In
  * the slow profile, the times of faults and clients are proportional to the latency instead.
  */
+@ApiStatus.Internal
 public final class ScenarioGenerator {
     private static final int EVERYTHING_PERCENT = 25;
     private static final int SWARM_PERCENT = 33;
@@ -297,6 +299,7 @@ public final class ScenarioGenerator {
                 null,
                 null,
                 /* transferAtRest= */ true,
+                null,
                 null);
     }
 

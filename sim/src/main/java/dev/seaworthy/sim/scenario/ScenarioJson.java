@@ -20,7 +20,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
-import dev.seaworthy.kv.StoreLimits;
+import dev.seaworthy.kv.mvcc.StoreLimits;
 import dev.seaworthy.server.port.CompactionPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.kv.KvLimits;
-import dev.seaworthy.kv.StoreLimits;
+import dev.seaworthy.kv.mvcc.StoreLimits;
 import dev.seaworthy.kv.watch.WatcherRegistry;
 import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.port.ServerLimits;

@@ -126,7 +126,10 @@ record SettingsGenerator(KeyedRandom draws, Profile profile, Hazards hazards, Se
                 SLOW_TURNS_PPM,
                 cache.chance(30) ? cache.logUniform(1L, 2_000L) - 1 : null,
                 snapshots.chance(40) ? snapshots.logUniform(300L, frequent ? 1_500L : 12_000L) : null,
-                internalLimits());
+                internalLimits(),
+                null,
+                null,
+                null);
     }
 
     private InternalLimits internalLimits() {

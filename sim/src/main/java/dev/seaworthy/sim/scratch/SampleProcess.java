@@ -3,7 +3,7 @@ package dev.seaworthy.sim.scratch;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.event.Stacks;
 import dev.seaworthy.sim.kernel.OutsideTheWorld;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.File;

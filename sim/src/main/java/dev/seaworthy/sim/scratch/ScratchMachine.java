@@ -10,7 +10,7 @@ import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.kernel.LocalClock;
 import dev.seaworthy.sim.kernel.OutsideTheWorld;
 import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.server;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.watch.ViewQueue;
 import dev.seaworthy.server.watch.WatchBufferLimits;
 import dev.seaworthy.server.watch.WatchCore;

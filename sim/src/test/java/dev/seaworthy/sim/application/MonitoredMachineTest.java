@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.engine.session.SessionedStateMachine;
-import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.store.KvStateMachine;
 import org.junit.jupiter.api.Test;
 
 class MonitoredMachineTest {

@@ -3,11 +3,11 @@ package dev.seaworthy.sim.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.KvReply.Refusal;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import java.util.EnumMap;

@@ -2,13 +2,13 @@ package dev.seaworthy.sim.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.KvReply.RangeReply;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.sim.reference.KvReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

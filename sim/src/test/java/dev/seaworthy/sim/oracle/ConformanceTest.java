@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Node 1 leads term 1, and all three nodes have its entries 1 to 9. Every rule is broken once. */
 class ConformanceTest {
-    private static final Limits LIMITS = new Limits(150, 300, 50, 1000, 2, 2, 2000, 5000, 1500, 100, 5, 100_000);
+    private static final Limits LIMITS = new Limits(150, 300, 50, 1000, 2, 2, 2000, 5000, 1500, 100, 5, 100_000, 0);
     private static final EntryId LAST = new EntryId(1, 9);
     private static final EntryId EARLIER = new EntryId(1, 8);
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.store.KvStateMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

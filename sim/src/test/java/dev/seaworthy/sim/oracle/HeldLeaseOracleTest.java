@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.NetworkSpec;
 import dev.seaworthy.sim.scenario.QuietScenario;

@@ -26,6 +26,12 @@ public final class QuietScenario {
                 new WorkloadSpec(clients, 1, 1, 0, 0, 0, 1, 1, 1),
                 List.of(),
                 List.of(),
-                1_000_000_000);
+                1_000_000_000,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 }

@@ -14,7 +14,7 @@ import com.networknt.schema.SpecificationVersion;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
-import dev.seaworthy.kv.StoreLimits;
+import dev.seaworthy.kv.mvcc.StoreLimits;
 import dev.seaworthy.kv.watch.WatcherRegistry;
 import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.port.ServerLimits;

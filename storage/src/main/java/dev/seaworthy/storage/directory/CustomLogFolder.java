@@ -2,16 +2,16 @@ package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.OrderedStore;
-import dev.seaworthy.storage.SegmentDirectory;
 import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.log.LogScan;
+import dev.seaworthy.storage.segment.SegmentDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.engine.host.InitialMembersDigest;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.seaworthy.storage.directory;
 
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.files.SetAside;

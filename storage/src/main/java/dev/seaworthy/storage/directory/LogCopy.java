@@ -1,13 +1,13 @@
 package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.AmnesiaException;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.files.TempDirectories;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;

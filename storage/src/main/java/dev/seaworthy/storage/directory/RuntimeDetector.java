@@ -2,15 +2,14 @@ package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.storage.FileBlobStore;
-import dev.seaworthy.storage.HardStateCopies;
-import dev.seaworthy.storage.HardStateRecord;
-import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.FileBlobStore;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.log.HardStateCopies;
+import dev.seaworthy.storage.records.HardStateRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

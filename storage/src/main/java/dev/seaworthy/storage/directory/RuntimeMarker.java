@@ -1,8 +1,8 @@
 package dev.seaworthy.storage.directory;
 
 import dev.seaworthy.storage.AmnesiaException;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.files;
 
-import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AtomicMoveNotSupportedException;

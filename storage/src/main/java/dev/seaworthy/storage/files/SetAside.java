@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.files;
 
-import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.seaworthy.storage.files;
 
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,8 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.LevelDbCondition;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.records.BigEndian;
 import java.io.IOException;

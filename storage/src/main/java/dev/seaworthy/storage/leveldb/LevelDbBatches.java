@@ -1,7 +1,7 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.records.ChunkRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

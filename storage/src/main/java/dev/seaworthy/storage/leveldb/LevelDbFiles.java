@@ -1,10 +1,9 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.LevelDbCondition;
-import dev.seaworthy.storage.LevelDbCondition.Ending;
-import dev.seaworthy.storage.LevelDbCondition.FileCondition;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.Ending;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.FileCondition;
 import dev.seaworthy.storage.records.BigEndian;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

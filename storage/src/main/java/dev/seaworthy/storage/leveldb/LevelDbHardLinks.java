@@ -1,6 +1,6 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;

@@ -1,8 +1,8 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.KeyLayout;
-import dev.seaworthy.storage.LevelDbCondition.Ending;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.Ending;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,13 +1,13 @@
 package dev.seaworthy.storage.leveldb;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.files.RandomFile;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;

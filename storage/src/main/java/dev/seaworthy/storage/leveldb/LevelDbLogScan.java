@@ -1,7 +1,7 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.LevelDbCondition.Ending;
 import dev.seaworthy.storage.files.RandomFile;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.Ending;
 import dev.seaworthy.storage.records.DurabilityMark;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.io.IOException;

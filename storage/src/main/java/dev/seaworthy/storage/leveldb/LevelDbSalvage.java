@@ -1,10 +1,9 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.LevelDbCondition;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.records.BigEndian;
 import java.io.IOException;

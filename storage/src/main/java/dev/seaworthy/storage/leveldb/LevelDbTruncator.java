@@ -1,10 +1,9 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.LevelDbCondition;
-import dev.seaworthy.storage.LevelDbCondition.Ending;
-import dev.seaworthy.storage.LevelDbCondition.FileCondition;
-import dev.seaworthy.storage.TornTail;
+import dev.seaworthy.storage.files.Directories;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.Ending;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.FileCondition;
+import dev.seaworthy.storage.segment.TornTail;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

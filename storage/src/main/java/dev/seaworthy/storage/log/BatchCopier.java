@@ -3,10 +3,10 @@ package dev.seaworthy.storage.log;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.function.Supplier;
 
 /** Writes the pairs of a scan to a store, in synced batches. Not thread-safe, and not part of the supported API. */

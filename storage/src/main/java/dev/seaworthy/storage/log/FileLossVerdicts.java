@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.log;
 
-import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.Verdict;

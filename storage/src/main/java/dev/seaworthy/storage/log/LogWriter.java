@@ -4,15 +4,15 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
-import dev.seaworthy.storage.EntryRecord;
-import dev.seaworthy.storage.KeyLayout;
-import dev.seaworthy.storage.LogStartRecord;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.records.BatchHeader;
 import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.EntryRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.LogPosition;
+import dev.seaworthy.storage.records.LogStartRecord;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.seaworthy.storage.log;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;

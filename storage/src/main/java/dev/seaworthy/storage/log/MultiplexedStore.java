@@ -1,12 +1,12 @@
 package dev.seaworthy.storage.log;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.records.BigEndian;
 import dev.seaworthy.storage.records.ChunkRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.LogId;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.ByteBuffer;

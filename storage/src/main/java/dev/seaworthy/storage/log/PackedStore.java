@@ -1,10 +1,10 @@
 package dev.seaworthy.storage.log;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.records.CorruptionErrors;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.PackRecord;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package dev.seaworthy.storage.log;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.records.BatchHeader;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

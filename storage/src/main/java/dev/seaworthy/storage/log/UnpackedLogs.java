@@ -1,8 +1,8 @@
 package dev.seaworthy.storage.log;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.LogId;
 import dev.seaworthy.storage.records.PackRecord;
 import java.util.Arrays;

@@ -2,7 +2,6 @@ package dev.seaworthy.storage.records;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.StoreException;
 
 /**

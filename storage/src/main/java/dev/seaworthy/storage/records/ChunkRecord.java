@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.records;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.WriteBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.records;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 

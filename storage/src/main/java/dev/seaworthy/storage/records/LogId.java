@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.records;
 
-import dev.seaworthy.storage.KeyLayout;
 import java.util.Arrays;
 
 /**

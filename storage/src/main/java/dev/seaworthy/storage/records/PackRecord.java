@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.records;
 
-import dev.seaworthy.storage.EntryRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

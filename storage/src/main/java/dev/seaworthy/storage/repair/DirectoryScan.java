@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.repair;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.directory.HostLogRebuild;
@@ -14,6 +13,7 @@ import dev.seaworthy.storage.leveldb.LevelDbPairs;
 import dev.seaworthy.storage.leveldb.LevelDbTruncator;
 import dev.seaworthy.storage.platform.OsErrorAdvice;
 import dev.seaworthy.storage.records.ChunkRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.LogId;
 import dev.seaworthy.storage.records.PackRecord;
 import dev.seaworthy.storage.segment.Sectors;

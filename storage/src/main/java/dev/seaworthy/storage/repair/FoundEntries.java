@@ -2,10 +2,10 @@ package dev.seaworthy.storage.repair;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.storage.EntryRecord;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.log.LogScan;
+import dev.seaworthy.storage.records.EntryRecord;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.LogChain;
 import java.io.IOException;
 import java.util.ArrayList;

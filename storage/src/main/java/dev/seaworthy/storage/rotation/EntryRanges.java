@@ -1,8 +1,8 @@
 package dev.seaworthy.storage.rotation;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

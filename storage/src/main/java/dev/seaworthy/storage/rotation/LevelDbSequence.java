@@ -1,14 +1,14 @@
 package dev.seaworthy.storage.rotation;
 
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.LevelDbCondition;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Layout;
+import dev.seaworthy.storage.leveldb.LevelDbCondition;
 import dev.seaworthy.storage.leveldb.LevelDbLogReader;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.platform.OperatingSystem;

@@ -1,7 +1,7 @@
 package dev.seaworthy.storage.segment;
 
-import static dev.seaworthy.storage.SegmentFiles.PAGE_BYTES;
-import static dev.seaworthy.storage.SegmentFiles.SECTOR_BYTES;
+import static dev.seaworthy.storage.segment.SegmentFiles.PAGE_BYTES;
+import static dev.seaworthy.storage.segment.SegmentFiles.SECTOR_BYTES;
 
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.records.BigEndian;

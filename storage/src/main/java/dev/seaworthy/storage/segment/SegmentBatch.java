@@ -1,9 +1,8 @@
 package dev.seaworthy.storage.segment;
 
-import dev.seaworthy.storage.KeyLayout;
-import dev.seaworthy.storage.SegmentDirectory;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import dev.seaworthy.storage.records.RecordChecksum;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

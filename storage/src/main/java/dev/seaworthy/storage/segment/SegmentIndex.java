@@ -1,6 +1,5 @@
 package dev.seaworthy.storage.segment;
 
-import dev.seaworthy.storage.SegmentStore;
 import dev.seaworthy.storage.records.SparseLongArray;
 import java.util.Arrays;
 import java.util.Map;

@@ -1,8 +1,6 @@
 package dev.seaworthy.storage.segment;
 
 import dev.seaworthy.storage.AmnesiaException;
-import dev.seaworthy.storage.SegmentDirectory;
-import dev.seaworthy.storage.SegmentFiles;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;

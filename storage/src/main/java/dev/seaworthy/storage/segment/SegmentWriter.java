@@ -1,7 +1,6 @@
 package dev.seaworthy.storage.segment;
 
 import dev.seaworthy.storage.DiskFullException;
-import dev.seaworthy.storage.SegmentFiles;
 import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.WriteBatch;

@@ -1,6 +1,6 @@
 /**
- * The format, writer, scan and index of the files of a {@link dev.seaworthy.storage.SegmentStore}. Not part of the
- * supported API.
+ * The format, writer, scan and index of the files of a {@link dev.seaworthy.storage.segment.SegmentStore}. Not part of
+ * the supported API.
  */
 @ApiStatus.Internal
 package dev.seaworthy.storage.segment;

@@ -3,7 +3,7 @@ package dev.seaworthy.storage.state;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.engine.durable.StateFiles;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.StateFolders;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Merges several batches into one that has the same effect as writing them one after the other. Batches that arrive
@@ -14,10 +15,8 @@ import java.util.List;
  * <p>A batch that moves the start of the log is never merged into an earlier one. If it followed entries that are not
  * stored yet and the log started at one of them, the merged batch could not be distinguished from one that replaces the
  * log by a snapshot.
- *
- * @deprecated Internal to {@link ReplicaStorage}; use that class instead.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class BatchMerge {
     /** The approximate size of an entry on disk beyond its payload, in bytes. */
     private static final int ENTRY_OVERHEAD_BYTES = 64;

@@ -1,15 +1,14 @@
 package dev.seaworthy.storage.thread;
 
 import dev.seaworthy.engine.core.DiskCondition;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Determines the {@link DiskCondition} of a disk from observations. Uses no clock, thread or disk itself, so that
  * simulation and production run the same code. If several conditions apply, the most important one counts: a full disk
  * is always {@code FULL}. Not thread safe.
- *
- * @deprecated Internal to {@link ReplicaStorage}; use that class instead.
  */
-@Deprecated(since = "0.3.0")
+@ApiStatus.Internal
 public final class DiskWatch {
     private final StorageLimits limits;
     private boolean full;

@@ -3,10 +3,10 @@ package dev.seaworthy.storage.group;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -16,13 +17,13 @@ import dev.seaworthy.engine.group.HostStorage.Stored;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.AmnesiaException;
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.files.Directories;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -180,7 +181,9 @@ class SharedLogTest {
 
     @Test
     void lostCommitsDoNotBringADivergedReplicaBack() throws IOException {
-        log.write(replica(1), new StorageBatch(2, new HardState(2, OTHER, 0, false, true), 0, null, List.of()));
+        log.write(
+                replica(1),
+                new StorageBatch(2, new HardState(2, OTHER, 0, false, HaltCode.DIVERGED), 0, null, List.of()));
         log.commit();
         saveLogFiles();
         log.write(replica(2), new StorageBatch(2, new HardState(3, OTHER, 0, false), 0, null, List.of()));

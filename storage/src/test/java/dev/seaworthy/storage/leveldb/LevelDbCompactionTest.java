@@ -2,10 +2,10 @@ package dev.seaworthy.storage.leveldb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

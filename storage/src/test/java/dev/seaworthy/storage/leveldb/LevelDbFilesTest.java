@@ -8,14 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.LevelDbCondition;
-import dev.seaworthy.storage.LevelDbCondition.Ending;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.LogImage;
-import dev.seaworthy.storage.TornTail;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.Ending;
 import dev.seaworthy.storage.records.BigEndian;
+import dev.seaworthy.storage.segment.TornTail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.depth.Depth;
 import dev.seaworthy.storage.ChildJvm;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;

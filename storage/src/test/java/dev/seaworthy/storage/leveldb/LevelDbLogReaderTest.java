@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.records.KeyLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.depth.Depth;
-import dev.seaworthy.storage.LevelDbCondition.Ending;
 import dev.seaworthy.storage.LogImage;
+import dev.seaworthy.storage.leveldb.LevelDbCondition.Ending;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.storage.ChildJvm;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.SmallDisk;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.platform.LevelDbBinaries;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

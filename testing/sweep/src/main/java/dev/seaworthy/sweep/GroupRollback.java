@@ -13,7 +13,7 @@ import dev.seaworthy.server.repair.GroupRestore;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.HostEndpoints;
 import dev.seaworthy.server.repair.HostFiles;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.server.repair.Operator;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.ByteArrayInputStream;

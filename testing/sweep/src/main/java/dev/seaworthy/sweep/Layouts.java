@@ -2,8 +2,8 @@ package dev.seaworthy.sweep;
 
 import static dev.seaworthy.sweep.Checks.assertEquals;
 
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.FileOwner;
+import dev.seaworthy.storage.files.Directories;
+import dev.seaworthy.storage.files.FileOwner;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.sweep.fs.Ownership;
 import dev.seaworthy.sweep.fs.SimFileSystem;

@@ -5,13 +5,13 @@ import static dev.seaworthy.sweep.Checks.assertEquals;
 import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static dev.seaworthy.sweep.Checks.assertEquals;
 import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.server.repair.Operator;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.remedy.RefusalException;
 import dev.seaworthy.storage.remedy.Remedy;
 import dev.seaworthy.sweep.fs.SimFileSystem;

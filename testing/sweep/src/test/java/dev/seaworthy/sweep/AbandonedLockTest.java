@@ -2,8 +2,8 @@ package dev.seaworthy.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LevelDbStore;
+import dev.seaworthy.storage.files.DirectoryLock;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.lang.ref.WeakReference;

@@ -3,8 +3,8 @@ package dev.seaworthy.sweep;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.server.repair.GroupSave;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.sweep.fs.Faults;

@@ -2,7 +2,7 @@ package dev.seaworthy.typed.store;
 
 import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.seaworthy.typed.store;
 
 import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.files.Layout;

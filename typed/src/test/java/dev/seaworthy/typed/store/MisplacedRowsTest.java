@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.leveldb.LevelDbOpener;
 import dev.seaworthy.storage.leveldb.LevelDbSnapshot;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Put;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.kv.mvcc.StoreView;
 
 /** Requests about keys. A refusal by the store is a {@linkplain Outcome.Rejected rejection}. */
 public sealed interface KvRequest<R> extends Request<R> {

@@ -5,7 +5,7 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.seaworthy.server.compaction;
 
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.Lease;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.access.AccessRules;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask;

@@ -2,11 +2,11 @@ package dev.seaworthy.server.leader;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.mvcc.KeptValues;
 import dev.seaworthy.server.access.AccessRules;

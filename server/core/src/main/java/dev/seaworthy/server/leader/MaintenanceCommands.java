@@ -2,11 +2,11 @@ package dev.seaworthy.server.leader;
 
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.Compare;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.leader.LeaderTask.Trait;
 
 /**

@@ -2,7 +2,7 @@ package dev.seaworthy.server.lease;
 
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ApplyClock;
 import dev.seaworthy.server.leader.LeaderTask;

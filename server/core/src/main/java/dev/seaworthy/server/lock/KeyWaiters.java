@@ -2,7 +2,7 @@ package dev.seaworthy.server.lock;
 
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.kv.watch.Watcher;
 import dev.seaworthy.kv.watch.WatcherRegistry;

@@ -2,8 +2,8 @@ package dev.seaworthy.server.lock;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.state.ServedStore;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.seaworthy.server.port;
 
 import dev.seaworthy.kv.KvLimits;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 
 /**
  * Every bound and interval of a server core. All are positive.

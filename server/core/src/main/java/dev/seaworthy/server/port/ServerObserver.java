@@ -6,7 +6,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.Cause;
 
 /** Observes a server core, for metrics, logs and the simulator's oracles. Called on the core's thread. */

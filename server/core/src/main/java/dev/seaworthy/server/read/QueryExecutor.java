@@ -3,7 +3,7 @@ package dev.seaworthy.server.read;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvReply;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.Outcome;

@@ -2,12 +2,12 @@ package dev.seaworthy.server.recovery;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.Identity;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.access.AccessRules;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.seaworthy.server.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.server.recovery.BackupLoader;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.files.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.seaworthy.server.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.directory.RuntimeMarker;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.repair.Salvage;
 import java.io.IOException;
 import java.io.OutputStream;

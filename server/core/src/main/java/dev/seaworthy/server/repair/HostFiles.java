@@ -2,9 +2,9 @@ package dev.seaworthy.server.repair;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.ReplicaPosition;
-import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.HostDirectory;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.repair.Salvage;
 import java.io.IOException;

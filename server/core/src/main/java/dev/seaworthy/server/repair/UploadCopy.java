@@ -1,6 +1,6 @@
 package dev.seaworthy.server.repair;
 
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.Replica;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;

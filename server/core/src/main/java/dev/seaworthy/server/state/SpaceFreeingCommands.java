@@ -3,13 +3,13 @@ package dev.seaworthy.server.state;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.kv.Compact;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.members.MemberCodec;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.seaworthy.server.watch;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import java.util.List;
 
 /** Provides the store's states to a watch core: a {@link ViewQueue}, in production behind a lock. */

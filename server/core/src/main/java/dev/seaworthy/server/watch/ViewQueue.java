@@ -1,6 +1,6 @@
 package dev.seaworthy.server.watch;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.seaworthy.server.write;
 
 import dev.seaworthy.kv.Identity;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.Outcome;

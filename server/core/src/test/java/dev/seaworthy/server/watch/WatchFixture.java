@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.mvcc.StoreView;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.kv.watch.WatcherRegistry;
 import dev.seaworthy.server.api.Credentials;
 import java.util.ArrayList;

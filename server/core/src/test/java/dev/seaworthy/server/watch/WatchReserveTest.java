@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.kv.Compact;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.server.watch.WatchFixture.Client;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package dev.seaworthy.service.application;
 import dev.seaworthy.engine.durable.DatabaseLifeCycle;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.StateWorkers;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;

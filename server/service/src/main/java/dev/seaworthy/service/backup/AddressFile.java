@@ -1,7 +1,7 @@
 package dev.seaworthy.service.backup;
 
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;

@@ -15,7 +15,7 @@ import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.bolt.BoltWriter;
 import dev.seaworthy.service.protocol.Passwords;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -12,7 +12,7 @@ import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.BufferedInputStream;

@@ -1,6 +1,6 @@
 package dev.seaworthy.service.backup;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.service.bolt.BoltStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KeyValue;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.seaworthy.service.backup;
 
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.Folders;
 import java.io.Closeable;
 import java.io.IOException;

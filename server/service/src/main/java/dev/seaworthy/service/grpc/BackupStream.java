@@ -2,7 +2,7 @@ package dev.seaworthy.service.grpc;
 
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.SnapshotResponse;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.BackupOrigin;

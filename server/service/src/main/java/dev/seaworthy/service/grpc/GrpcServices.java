@@ -1,6 +1,6 @@
 package dev.seaworthy.service.grpc;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.service.call.UnaryCalls;
 import io.grpc.BindableService;
 import java.nio.file.Path;

@@ -17,14 +17,12 @@ import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A member's TLS for clients, for operators' tools, and for its own calls to other members, with certificates of the
  * same authorities on both sides. When the files change, new connections use the new certificates. Invalid files,
  * including a partly replaced set, change nothing. Thread-safe.
  */
-@ApiStatus.Internal
 public final class ClientTls {
     /** HTTP/2 is preferred, as in etcd: proxies offer both, and can forward gRPC only over HTTP/2. */
     private static final ApplicationProtocolConfig HTTP_AND_GRPC = new ApplicationProtocolConfig(

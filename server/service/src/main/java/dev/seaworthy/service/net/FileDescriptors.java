@@ -5,7 +5,6 @@ import java.lang.management.OperatingSystemMXBean;
 import java.lang.reflect.Method;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,7 +12,6 @@ import org.slf4j.LoggerFactory;
  * Keeps clients' connections from using all file descriptors that the process may open. Some are reserved for the log,
  * without which a member halts, for snapshots, and for the connections between members. Thread-safe.
  */
-@ApiStatus.Internal
 public final class FileDescriptors {
     /** Extends the portable interface where processes have file descriptors. */
     private static final String UNIX = "com.sun.management.UnixOperatingSystemMXBean";

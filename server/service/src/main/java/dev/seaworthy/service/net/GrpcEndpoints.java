@@ -19,10 +19,8 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Creates the servers and gRPC channels for clients, with TLS on both sides or in plaintext. */
-@ApiStatus.Internal
 public final class GrpcEndpoints {
 
     private static final int GREETING_SECONDS = 5;

@@ -8,10 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Measures the size of a directory. */
-@ApiStatus.Internal
 public final class DiskUsage {
     private DiskUsage() {}
 

@@ -7,12 +7,10 @@ import dev.seaworthy.engine.machine.DataCorruption;
 import dev.seaworthy.node.transport.Complaints;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.nio.file.Path;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes the events of durable state machines on to the log and the metrics. Thread-safe. */
-@ApiStatus.Internal
 public final class DurableMeters {
     private static final Logger LOG = LoggerFactory.getLogger(DurableMeters.class);
     private final Counter transactions;

@@ -14,10 +14,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 
 /** The metrics of a host of many groups. Their number does not depend on that of the groups. Thread-safe. */
-@ApiStatus.Internal
 public final class HostMetrics {
     /** What {@link Meters} records beyond these concerns a single replica or the store. */
     private static final Pattern OF_HOSTS = Pattern.compile("grpc_server_.*|seaworthy_(host_.*|certificate_.*"

@@ -8,10 +8,8 @@ import io.netty.handler.codec.http.HttpResponse;
 import java.time.Instant;
 import java.util.Date;
 import java.util.regex.Pattern;
-import org.jetbrains.annotations.ApiStatus;
 
 /** What the port for clients and the port for probes have in common as HTTP servers. Thread-safe. */
-@ApiStatus.Internal
 public final class HttpConventions {
     private static final Pattern SCHEME_AND_AUTHORITY = Pattern.compile("^https?://[^/?]*/?", Pattern.CASE_INSENSITIVE);
 

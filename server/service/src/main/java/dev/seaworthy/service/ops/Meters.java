@@ -28,13 +28,11 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Metrics that are recorded as events happen. Each member has its own, because one process may run several.
  * Thread-safe, except the observers, which state their threads.
  */
-@ApiStatus.Internal
 public final class Meters {
     private static final double NANOS = 1e9;
     /** Buckets from 0.1 ms to 3.3 s by factors of 2: the usual latencies of a sync or a quorum, and excessive ones. */

@@ -5,9 +5,9 @@ import dev.seaworthy.engine.health.HealthReport;
 import dev.seaworthy.engine.health.MemberHealth;
 import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.kv.HashAt;
-import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Judges and measures a member, for its {@link OpsPages}. Thread-safe.
@@ -29,7 +28,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param data its data directory, which every collection of the metrics scans
  * @param latest returns its store's latest state
  */
-@ApiStatus.Internal
 public record MonitoredMember(long nodeId, String version, Path data, Supplier<StoreView> latest, Meters meters) {
     private static final long STATUS_MILLIS = 500;
     private static final String CONTENTS =

@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The probes and metrics of a member or a host as HTTP pages: {@code /livez}, {@code /readyz}, {@code /health} and
@@ -31,7 +30,6 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param <S> the status that is judged and measured
  */
-@ApiStatus.Internal
 public final class OpsPages<S> implements PageProvider, AutoCloseable {
     private static final String READY_CHECK = "/readyz/";
 

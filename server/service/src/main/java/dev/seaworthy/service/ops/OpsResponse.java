@@ -3,7 +3,6 @@ package dev.seaworthy.service.ops;
 import dev.seaworthy.engine.health.HealthCheckResult;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An HTTP response.
@@ -12,7 +11,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param type the content type
  * @param body must not be modified afterwards
  */
-@ApiStatus.Internal
 public record OpsResponse(int status, String type, byte[] body) {
     static final int FINE = 200;
     static final int BAD = 400;

@@ -3,12 +3,10 @@ package dev.seaworthy.service.ops;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 
 /** Provides the HTTP pages. */
 @FunctionalInterface
-@ApiStatus.Internal
 public interface PageProvider {
     /**
      * Returns the requested page, or one that says that this is no path. A failure is logged, and becomes a page, too.

@@ -2,10 +2,8 @@ package dev.seaworthy.service.ops;
 
 import dev.seaworthy.server.port.QuotaUsage;
 import java.util.Locale;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Describes a store's use of its quota for the log and the status. Stateless. */
-@ApiStatus.Internal
 public final class QuotaMessages {
     private static final String REMEDY = ". Compact the history ('etcdctl compaction REVISION', or"
             + " --auto-compaction-mode adaptive on all members), delete keys and compact again, or restart the members"

@@ -11,7 +11,6 @@ import io.netty.util.concurrent.Future;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * certificate: counts them by reason, and logs address and reason at a bounded rate. Connections that never send
  * anything are not reported: load balancers open them to see whether the port is open. Thread-safe.
  */
-@ApiStatus.Internal
 public final class RefusedConnections {
     private static final Logger LOG = LoggerFactory.getLogger(RefusedConnections.class);
 

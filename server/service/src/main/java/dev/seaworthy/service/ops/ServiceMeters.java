@@ -16,10 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 
 /** The metrics of the typed services of one member or host. Thread-safe. */
-@ApiStatus.Internal
 public final class ServiceMeters {
     private final Counter calls;
     private final Histogram durations;

@@ -1,10 +1,8 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.evaluation.StateBudget;
-import org.jetbrains.annotations.ApiStatus;
 
 /** The budgets that all servers in one JVM share, because they share its heap. */
-@ApiStatus.Internal
 public final class SharedHeap {
     public static final StateBudget STATE = new StateBudget(Runtime.getRuntime().maxMemory());
 

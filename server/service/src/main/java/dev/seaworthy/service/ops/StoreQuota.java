@@ -1,10 +1,8 @@
 package dev.seaworthy.service.ops;
 
-import dev.seaworthy.kv.StoreView;
-import org.jetbrains.annotations.ApiStatus;
+import dev.seaworthy.kv.mvcc.StoreView;
 
 /** The part of the heap that the store may take. */
-@ApiStatus.Internal
 public final class StoreQuota {
     /**
      * The {@linkplain StoreView#footprint footprint} above which nothing is added to the store, in bytes. It is 60 % of

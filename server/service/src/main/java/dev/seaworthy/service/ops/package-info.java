@@ -12,4 +12,7 @@
  *
  * <p>A metric has etcd's name if it has the same meaning there. All other names begin with {@code seaworthy_}.
  */
+@ApiStatus.Internal
 package dev.seaworthy.service.ops;
+
+import org.jetbrains.annotations.ApiStatus;

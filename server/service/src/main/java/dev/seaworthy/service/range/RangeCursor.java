@@ -4,7 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.kv.Range;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.ToEtcd;
 import java.lang.ref.Reference;

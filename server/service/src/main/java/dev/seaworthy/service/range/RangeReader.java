@@ -10,7 +10,7 @@ import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Range;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.service.call.GrpcCall;

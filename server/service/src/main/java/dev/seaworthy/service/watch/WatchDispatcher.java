@@ -1,6 +1,6 @@
 package dev.seaworthy.service.watch;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.watch.StoreFeed;
 import dev.seaworthy.server.watch.ViewQueue;
 import dev.seaworthy.server.watch.WatchBufferLimits;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.condition.ReplicaCondition;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
@@ -196,12 +197,14 @@ class HealthTest {
                 0,
                 0,
                 null,
-                List.of());
+                List.of(),
+                0);
     }
 
     private static NodeStatus status(Status replica, NodeHalt halt) {
         StorageStatistics storage = new StorageStatistics(replica.disk(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         TransportStatus network = new TransportStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), List.of());
-        return new NodeStatus(replica, 0, 0, 0, 0, network, storage, new Counters(), halt == null, halt);
+        return new NodeStatus(
+                replica, 0, 0, 0, 0, network, storage, new Counters(), halt == null, halt, ReplicaCondition.NORMAL);
     }
 }

@@ -5,11 +5,11 @@ import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.f
 import dev.seaworthy.depth.Depth;
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
-import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.mvcc.StoreView;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchLimits;

@@ -1,6 +1,6 @@
 package dev.seaworthy.sim.server.client;
 
-import dev.seaworthy.kv.KvCodec;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;

@@ -2,8 +2,8 @@ package dev.seaworthy.sim.server.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;

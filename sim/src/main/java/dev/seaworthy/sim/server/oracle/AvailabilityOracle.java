@@ -1,9 +1,9 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Limits;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;

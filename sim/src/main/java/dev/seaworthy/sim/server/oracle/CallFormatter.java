@@ -3,8 +3,8 @@ package dev.seaworthy.sim.server.oracle;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Range;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.server.api.ApplicationRequest;

@@ -1,13 +1,13 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.codec.KvCodec;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.sim.event.Sentence;
 import java.util.Arrays;
 import java.util.stream.Stream;

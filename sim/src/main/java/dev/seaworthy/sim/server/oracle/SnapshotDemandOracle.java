@@ -3,7 +3,7 @@ package dev.seaworthy.sim.server.oracle;
 import static dev.seaworthy.sim.event.Sentence.index;
 import static dev.seaworthy.sim.event.Sentence.node;
 
-import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
 

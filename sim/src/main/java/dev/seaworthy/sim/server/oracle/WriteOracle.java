@@ -4,12 +4,12 @@ import static dev.seaworthy.sim.event.Sentence.entry;
 
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.Compact;
-import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;

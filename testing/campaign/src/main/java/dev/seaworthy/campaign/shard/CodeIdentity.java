@@ -3,7 +3,7 @@ package dev.seaworthy.campaign.shard;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.RaftCore;
-import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.store.KvStateMachine;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.storage.DurableLogStore;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.seaworthy.zoo.mutation;
 
 import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.zoo.PatchCompiler;
 import dev.seaworthy.zoo.PatchedBuild;
 import dev.seaworthy.zoo.ZooPatchException;
