@@ -3,7 +3,6 @@ package dev.seaworthy.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.event.Lines;
@@ -208,7 +207,7 @@ class NetworkAndClockFaultsTest {
                 new ReplicaSpec(20, 1, leases ? DRIFT_BOUND_PPM : ReplicaSpec.NO_LEASES),
                 new NetworkSpec(100_000, 500_000, 0, 0, 0, 0, false),
                 new DiskSpec(100_000, 500_000, 100_000, 1_000_000),
-                Collections.nCopies(nodes, new MachineSpec(0, 0, 0, Capabilities.ALL)),
+                Collections.nCopies(nodes, new MachineSpec(0, 0, 0)),
                 SessionLimits.DEFAULT,
                 new WorkloadSpec(3, 200, 3, 300_000, 50_000, 0, 15 * MILLIS, 200 * MILLIS, 1_500 * MILLIS),
                 List.of(),

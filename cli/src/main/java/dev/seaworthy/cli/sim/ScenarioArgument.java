@@ -47,7 +47,7 @@ final class ScenarioArgument {
             return context.simulator().scenario(Long.parseLong(what), options.portfolio(command));
         }
         options.requireNone(command, "a scenario defines its own nodes and faults");
-        return read(Path.of(what));
+        return read(Path.of(what), command);
     }
 
     /**
@@ -80,9 +80,9 @@ final class ScenarioArgument {
         return what.matches("\\d{1,18}");
     }
 
-    private Scenario read(Path file) {
+    private Scenario read(Path file, CommandLine command) {
         try {
-            Scenario scenario = ScenarioJson.read(json(file), file.toString());
+            Scenario scenario = ScenarioJson.read(json(file), file.toString(), command.getErr()::println);
             if (scenario.profile().startsWith(Simulation.OWN)) {
                 throw new BadInputException(
                         file + " is a scenario for another state machine, and this command only has the key-value "

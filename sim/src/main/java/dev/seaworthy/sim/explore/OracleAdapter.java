@@ -94,7 +94,7 @@ final class OracleAdapter implements DurableView {
                 }
             }
             case Observation.Booted it -> {
-                oracles.onStarted(node, it.disk(), blueprint.capabilities());
+                oracles.onStarted(node, it.disk());
                 conducts[node] = new ClocklessConformance(oracles, blueprint.options(node, 0));
             }
             case Observation.PowerLost _ -> oracles.onCrashed(node);

@@ -4,7 +4,6 @@ import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
@@ -377,7 +376,7 @@ public final class GroupGhost implements DurableView, ViolationSink {
             inheritance.accept(node);
             inheritance = null;
         }
-        oracles.onStarted(node, replica.log.withAllPayloads(restored), Capabilities.ALL);
+        oracles.onStarted(node, replica.log.withAllPayloads(restored));
     }
 
     /** A fault is about to damage the replica, whose host is down. */

@@ -200,16 +200,6 @@ public final class GroupServiceOracle implements ReplicaSet {
     }
 
     @Override
-    public boolean runsNewestRelease(int node) {
-        return true;
-    }
-
-    @Override
-    public boolean runsUsableRelease(int node) {
-        return true;
-    }
-
-    @Override
     public boolean hasDatabase(int node) {
         return group.durable != null;
     }

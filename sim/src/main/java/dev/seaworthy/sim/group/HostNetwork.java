@@ -45,13 +45,7 @@ final class HostNetwork implements BundleTransport {
     public void send(Member to, List<Bundle.Item> items, Bundler bundler) {
         links.computeIfAbsent(
                         (int) to.nodeId(), peer -> new SimLink(world, from, peer, bundle -> transmit(peer, bundle)))
-                .send(queue ->
-                        queue.add(items, cluster.host(from).runsOldRelease ? withoutCapabilities(bundler) : bundler));
-    }
-
-    private static Bundler withoutCapabilities(Bundler bundler) {
-        return items -> InFlightFrame.decodeSent(InFlightFrame.joined(bundler.bundle(items)))
-                .encode(Capabilities.NONE);
+                .send(queue -> queue.add(items, bundler));
     }
 
     private int transmit(int to, OutboundFrame bundle) {

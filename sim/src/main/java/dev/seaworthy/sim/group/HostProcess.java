@@ -129,7 +129,7 @@ public final class HostProcess implements HostObserver {
                 cluster.spec.options(),
                 digests,
                 new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
-        if (cluster.plans.isEnabled() && !machine.runsOldRelease) {
+        if (cluster.plans.isEnabled()) {
             String clients = clientAddress();
             host.registry()
                     .describe(

@@ -49,9 +49,6 @@ public final class SimHost implements Node {
     /** Whether its processes run the state machine from which the run upgrades. */
     public boolean runsPreviousCode;
 
-    /** Whether it runs release 0.3.0, as far as its bundles show. */
-    public boolean runsOldRelease;
-
     /** Whether a recovery of the catalog has excluded it. Its replica of the former catalog is not judged. */
     public boolean isFenced;
 

@@ -46,8 +46,7 @@ final class ApplicationServer implements ServerObserver {
                 ServerOptions.Advertised.DEFAULT,
                 false,
                 null);
-        // The calls of an application need no workers, passwords or URLs, and no leader is so old that it needs a
-        // relay.
+        // The calls of an application need no workers, passwords or URLs.
         ServerPorts ports = new ServerPorts(
                 null,
                 null,

@@ -251,10 +251,8 @@ public final class MemberCluster implements Cluster {
 
     @Override
     public boolean toleratesLoss(FaultKind kind, int node) {
-        boolean isHarmless = kind != FaultKind.ROLLBACK
-                || nodes.stream().allMatch(SimNode::isNewest)
-                        && !processes().hasDatabase(node)
-                        && oracles.toleratesRollback(node);
+        boolean isHarmless =
+                kind != FaultKind.ROLLBACK || !processes().hasDatabase(node) && oracles.toleratesRollback(node);
         return isHarmless && new DataLossLimiter(this).allows(node(node).member());
     }
 
@@ -273,8 +271,7 @@ public final class MemberCluster implements Cluster {
             }
         } else if (fault.kind() == FaultKind.DAMAGED_BLOCK
                 && node != 0
-                && node(node).isUp()
-                && node(node).isNewest()) {
+                && node(node).isUp()) {
             node(node).storage.damageSnapshot();
         }
     }

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.member;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.health.Health;
@@ -12,7 +11,6 @@ import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.service.Processes;
 import dev.seaworthy.sim.service.ReplicaSet;
 import dev.seaworthy.sim.service.ServiceModel;
@@ -36,22 +34,6 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     @Override
     public boolean isRecovering(int node) {
         return cluster.node(node).isRecovering();
-    }
-
-    @Override
-    public boolean runsNewestRelease(int node) {
-        return cluster.node(node).isNewest();
-    }
-
-    @Override
-    public boolean runsUsableRelease(int node) {
-        int capabilities = cluster.node(node).capabilities();
-        return runsNewestRelease(node)
-                || MachineSpec.canServe(capabilities)
-                        && cluster.nodes.stream()
-                                .filter(SimNode::isUp)
-                                .allMatch(it -> Capabilities.have(
-                                        capabilities, it.process().requiredCapabilities()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.member;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
@@ -40,7 +39,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     private ArrivedFrames arrived;
     ProtocolMonitor protocol;
 
-    /** Reports nothing without a server, or if the release takes no snapshots. */
+    /** Reports nothing without a server. */
     private SnapshotDemandOracle snapshotDemand;
 
     private boolean rare;
@@ -57,8 +56,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A process starts with what its disk holds. Returns the observer of its replica. */
     ReplicaObserver started(Restored restored, ReplicaOptions replica) {
-        boolean takesSnapshots = Capabilities.have(replica.core().capabilities(), Capabilities.SNAPSHOT);
-        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id, takesSnapshots ? world : ignored -> {});
+        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id, world);
         if (InitialMembersDigest.differ(InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders))) {
             // The transport would refuse all connections of this member.
             world.report(
@@ -66,7 +64,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
         }
         arrived = new ArrivedFrames(world, node.id);
         protocol = new ProtocolMonitor(world, node.member(), restored.hardState(), this, world);
-        protocol.judgeCauses(replica, this::snapshotRequestsMax, takesSnapshots && cluster.judgesCauses());
+        protocol.judgeCauses(replica, this::snapshotRequestsMax, cluster.judgesCauses());
         if (!cluster.judgesCauses()) {
             protocol.conformance().disable();
         }

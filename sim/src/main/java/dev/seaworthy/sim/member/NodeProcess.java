@@ -127,9 +127,8 @@ final class NodeProcess {
      * @throws IllegalArgumentException if the replica refuses it
      */
     void restore(Restored restored) {
-        cluster.oracles.onStarted(id, node.storage.durable().withAllPayloads(restored), node.capabilities());
-        int capabilities = server != null && node.isNewest() ? server.capabilities() : node.capabilities();
-        capabilities |= node.isNewest() ? Capabilities.LATENCY_PROBES : Capabilities.NONE;
+        cluster.oracles.onStarted(id, node.storage.durable().withAllPayloads(restored));
+        int capabilities = (server == null ? Capabilities.ALL : server.capabilities()) | Capabilities.LATENCY_PROBES;
         StateMachine hosted = stateMachine == null ? machine : stateMachine;
         List<ReplicaExtension> extensions = core == null ? List.of() : core.extensions();
         if (applicationServer != null) {
@@ -148,10 +147,10 @@ final class NodeProcess {
         }
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);
         ReplicaObserver observer = node.monitor.started(restored, options);
-        boolean isRaftNode = core == null && node.application() == null && node.isNewest();
+        boolean isRaftNode = core == null && node.application() == null;
         if (isRaftNode) {
             // It has the features that the monitor was told of, but does not announce them as bits.
-            options = cluster.options(node.member(), incarnation, node.capabilities());
+            options = cluster.options(node.member(), incarnation, Capabilities.ALL);
             extensions = List.of(FeatureNegotiator.withApplicationBits());
         }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
@@ -163,7 +162,7 @@ final class NodeProcess {
     private Optional<DigestChecker> digestsOf(StateMachine hosted) {
         DigestOptions options = DivergenceOracle.optionsOf(world, id, incarnation);
         DigestSource source = cluster.service.divergences().onStarting(id, DigestSource.of(hosted), options.policy());
-        return DigestChecker.of(source, options).filter(any -> node.isNewest());
+        return DigestChecker.of(source, options);
     }
 
     /** Starts the restored replica, and its server. */

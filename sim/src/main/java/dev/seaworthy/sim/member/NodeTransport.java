@@ -129,7 +129,6 @@ final class NodeTransport implements Transport {
         int capabilities = process.capabilities();
         int required = process.requiredCapabilities();
         long sentNanos = world.now();
-        boolean wasNewest = cluster.node(node).isNewest();
         SimLink.Receiver receiver = (bytes, damaged) -> {
             if (!cluster.node(to).isUp()) {
                 return true;
@@ -144,12 +143,6 @@ final class NodeTransport implements Transport {
                     && ExtensionMessage.DISK_NOTICE.isTypeOf(frame)) {
                 // The leader cannot know that the network has held this back, and believes it for one timeout.
                 world.disturbances().occurUntil(node, world.now() + world.timeoutNanos());
-            }
-            if (!wasNewest && cluster.node(node).isNewest()) {
-                // Until the next frame, this one from before an upgrade looks like a rollback.
-                world.disturbances()
-                        .occurUntil(
-                                node, world.now() + world.scenario().limits().heartbeatNanos());
             }
             peer.onFrame(bytes, damaged, outgoing.number());
             return true;

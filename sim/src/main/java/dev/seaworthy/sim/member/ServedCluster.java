@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.member;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
@@ -101,9 +100,7 @@ final class ServedCluster implements Environment {
     }
 
     private boolean awaitsNotice(SimNode node) {
-        return node.isUp()
-                && Capabilities.have(node.process().capabilities(), Capabilities.FORWARDING)
-                && oracles.removals().awaitsNotice(node.id);
+        return node.isUp() && oracles.removals().awaitsNotice(node.id);
     }
 
     /** Every membership change that a server has asked for. */
@@ -321,11 +318,6 @@ final class ServedCluster implements Environment {
     @Override
     public boolean isPaused(int node) {
         return cluster.node(node).isPaused();
-    }
-
-    @Override
-    public boolean runsNewestRelease(int node) {
-        return cluster.node(node).isNewest();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.seaworthy.sim.member;
 
 import static dev.seaworthy.sim.event.Sentence.node;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
@@ -20,7 +19,6 @@ import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.sim.world.MachineClock;
@@ -46,7 +44,6 @@ final class SimNode implements Node {
 
     private int incarnation;
     private Member member;
-    private int capabilities;
 
     /** Null while the machine is down. */
     private NodeProcess process;
@@ -61,9 +58,7 @@ final class SimNode implements Node {
         id = (int) member.nodeId();
         this.cluster = cluster;
         world = cluster.world;
-        MachineSpec spec = world.scenario().machines().get(id - 1);
         machine = world.machine(id);
-        capabilities = spec.capabilities();
         monitor = new NodeMonitor(this, cluster);
         storage = new NodeStorage(new NodeStorageOwner(this, cluster), world);
         damage = new DiskCorruptionInjector(this, cluster);
@@ -73,11 +68,6 @@ final class SimNode implements Node {
     /** The member that the machine is with its current disk. */
     Member member() {
         return member;
-    }
-
-    /** The capabilities of the machine's release. */
-    int capabilities() {
-        return capabilities;
     }
 
     /** Null for the store in memory, and for a plain state machine without a server. */
@@ -91,10 +81,6 @@ final class SimNode implements Node {
 
     boolean answersOnWorkers() {
         return hasDatabase() || application() != null && application().hosted().evaluator() != null;
-    }
-
-    boolean isNewest() {
-        return capabilities == Capabilities.ALL;
     }
 
     @Override
@@ -147,7 +133,7 @@ final class SimNode implements Node {
         return damage.isUnjudged() || storage.durable().hardState().recovering();
     }
 
-    /** The machine had another disk in a cluster that is lost, and gets the newest release. */
+    /** The machine had another disk in a cluster that is lost, and gets the newest code. */
     void continueAfter(SimNode lost) {
         world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member)));
         incarnation = lost.incarnation + ApplicationSpec.NEWEST_VERSION;
@@ -211,8 +197,7 @@ final class SimNode implements Node {
 
     @Override
     public void prepareRestart(boolean upgrades) {
-        boolean outdated = upgrades
-                && (!isNewest() || application() != null && application().runsPreviousCode());
+        boolean outdated = upgrades && application() != null && application().runsPreviousCode();
         if (outdated || isUp() && process.isDraining()) {
             // At the heal, no fault accounts for this restart.
             world.disturbances().occur(id);
@@ -373,12 +358,11 @@ final class SimNode implements Node {
         });
     }
 
-    /** The next start runs the newest release. */
+    /** The next start runs the newest code of the application. */
     void upgrade() {
         if (application() != null) {
             application().upgrade();
         }
-        capabilities = Capabilities.ALL;
     }
 
     private void endApplication(boolean powerFails) {

@@ -63,7 +63,6 @@ final class StatusMonitor {
         // A lost or late offer begins the wait again.
         boolean isDue = service.callNanos() == world.timeoutNanos()
                 && service.allServe(world.now())
-                && service.allRunNewestRelease()
                 && !service.monitor().hasHandedOver();
         String excuse = isDue ? null : "a voter is unstable, or may be in backoff";
         if (priorities.getMin() < priorityOf(leader)) {

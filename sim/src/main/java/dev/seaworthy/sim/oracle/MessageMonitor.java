@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.oracle;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 
@@ -49,7 +48,6 @@ record MessageMonitor(GhostState ghost, Oracles oracles, int node) implements Me
 
     @Override
     public void onInstallSnapshot(Message.InstallSnapshot message) {
-        oracles.capabilities.onCapabilityUsed(node, message, Capabilities.SNAPSHOT);
         if (message.offset() == 0) {
             oracles.snapshots.check(node, message.snapshot(), "sends");
         }
@@ -64,14 +62,10 @@ record MessageMonitor(GhostState ghost, Oracles oracles, int node) implements Me
     }
 
     @Override
-    public void onTimeoutNow(Message.TimeoutNow message) {
-        oracles.capabilities.onCapabilityUsed(node, message, Capabilities.TRANSFER);
-    }
+    public void onTimeoutNow(Message.TimeoutNow message) {}
 
     @Override
-    public void onReadIndex(Message.ReadIndex message) {
-        oracles.capabilities.onCapabilityUsed(node, message, Capabilities.READ_INDEX);
-    }
+    public void onReadIndex(Message.ReadIndex message) {}
 
     @Override
     public void onReadIndexReply(Message.ReadIndexReply message) {

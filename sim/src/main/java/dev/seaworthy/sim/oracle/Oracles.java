@@ -49,7 +49,6 @@ public final class Oracles {
     final MembershipOracle memberships;
     final PromotionOracle promotions;
     final TransferOracle transfers;
-    final CapabilityOracle capabilities;
     final VoteDenialOracle denials;
 
     private final GhostState ghost;
@@ -80,7 +79,6 @@ public final class Oracles {
         memberships = new MembershipOracle(ghost, elections, commits);
         promotions = new PromotionOracle(ghost, commits, losses, electionTimeoutMaxNanos);
         transfers = new TransferOracle(ghost, elections, losses, recoveries);
-        capabilities = new CapabilityOracle(ghost);
         denials = new VoteDenialOracle(ghost);
         effects = new EffectMonitor(ghost, this);
     }
@@ -88,13 +86,10 @@ public final class Oracles {
     /**
      * The machine's process starts, for the first time or again, with what it found on its disk. Called before the
      * replica is created.
-     *
-     * @param releaseCapabilities the capabilities of the machine's release
      */
-    public void onStarted(int node, Restored restored, int releaseCapabilities) {
+    public void onStarted(int node, Restored restored) {
         if (!ghost.reported()) {
             identities.started(node);
-            capabilities.started(node, releaseCapabilities);
             ghost.hardState(node, restored.hardState());
             elections.started(node, restored.hardState().term());
             log.started(node, restored);
@@ -248,7 +243,6 @@ public final class Oracles {
                 QuorumConfiguration after = ghost.electorate(node);
                 if (entry.kind() == EntryKind.CONFIGURATION) {
                     memberships.changed(node, before, after);
-                    capabilities.appended(node, before, after);
                 }
                 memberships.tookIn(node, entry);
                 transfers.appended(node, entry, before);
@@ -282,7 +276,6 @@ public final class Oracles {
         if (!ghost.reported()) {
             recoveries.received(node, message);
             denials.received(node, message);
-            capabilities.received(node, message);
         }
     }
 

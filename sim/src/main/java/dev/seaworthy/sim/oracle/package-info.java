@@ -39,7 +39,6 @@
  *       ({@code MembershipOracle}), or makes a member a voter that has not caught up ({@code PromotionOracle})
  *   <li>Transfer: leadership is handed over to a member that cannot lead, or the leader accepts entries that its
  *       successor would lack ({@code TransferOracle})
- *   <li>Capability: a member is sent something that its older release does not understand ({@code CapabilityOracle})
  *   <li>ReadIndex: a linearizable read misses entries that were committed before it was invoked ({@code ReadOracle})
  *   <li>Lease: a linearizable read is answered in a term that was over before it was invoked ({@code ReadOracle})
  *   <li>MinIndex: a local read sees an older state than it asked for ({@code ReadOracle})

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
@@ -56,10 +55,9 @@ public final class ApplicationScenarios {
         return scenarios.build(durable ? USER_BLOCK_BYTES_MIN : 1, null);
     }
 
-    /** The scenario with a server around a user's state machine, unless it lacks sessions or has older releases. */
+    /** The scenario with a server around a user's state machine, unless it lacks sessions. */
     public static Scenario behindServer(Scenario scenario) {
-        if (scenario.sessions() == null
-                || scenario.machines().stream().anyMatch(it -> it.capabilities() != Capabilities.ALL)) {
+        if (scenario.sessions() == null) {
             return scenario;
         }
         Dice dice = new Dice(new KeyedRandom(scenario.seed()), Dice.Part.SERVER);

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
@@ -164,7 +163,7 @@ public final class CanaryScenarios {
                         new KeyedRandom(seed), Profile.CANARY, hazards, EnumSet.noneOf(TemplateRequirement.class))
                 .machines(plan.nodes())) {
             int priority = preferredNode == 0 ? it.electionPriority() : preferredNode == machines.size() + 1 ? 0 : 1;
-            machines.add(new MachineSpec(it.offsetNanos(), it.driftPpm(), priority, Capabilities.ALL));
+            machines.add(new MachineSpec(it.offsetNanos(), it.driftPpm(), priority));
         }
         int operations = isLong ? 3 * OPERATIONS : OPERATIONS;
         return new Scenario(

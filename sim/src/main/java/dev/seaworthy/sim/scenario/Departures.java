@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import java.math.BigDecimal;
@@ -150,9 +149,6 @@ public final class Departures {
         if (machine.electionPriority() != 0) {
             words.add(name + " has election priority " + machine.electionPriority());
         }
-        if (machine.capabilities() != Capabilities.ALL) {
-            words.add(name + " starts with an older release of Seaworthy");
-        }
     }
 
     private void server(ServerSpec server, ServerSpec plain) {
@@ -172,7 +168,6 @@ public final class Departures {
         if (server.compaction() != null) {
             words.add("the leader compacts the store automatically");
         }
-        server.relayNodes().forEach(node -> words.add("n" + node + " does not announce forwarding"));
         share(server.etcdClientPpm(), "of clients follow the rules of etcd's Go client");
         share(server.cancelPpm(), "of operations are cancelled");
         share(server.slowReaderPpm(), "of responses are read slowly");

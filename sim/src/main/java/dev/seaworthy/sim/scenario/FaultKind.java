@@ -33,7 +33,7 @@ public enum FaultKind {
      * the fault ends. Strikes only where {@link #WIPE} would.
      */
     LOSE_SUFFIX,
-    /** The process stops and restarts with the newest release when the fault ends. */
+    /** The process stops and restarts with the newest code of its application when the fault ends. */
     UPGRADE,
     /**
      * The process dies and, while it is down, one bit on its disk flips: in an entry or another record of the log, a

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import java.util.ArrayList;
@@ -67,10 +66,7 @@ final class HostSettingsGenerator {
         packBytesMax = details.percent(70) ? (int) details.logUniform(128, 1_024) : 0;
         for (int i = 0; i < hosts; i++) {
             machines.add(new MachineSpec(
-                    details.between(0, 1L << 40),
-                    (int) details.between(-DRIFT_MAX_PPM, DRIFT_MAX_PPM),
-                    0,
-                    Capabilities.ALL));
+                    details.between(0, 1L << 40), (int) details.between(-DRIFT_MAX_PPM, DRIFT_MAX_PPM), 0));
         }
         StoreSpec store = new StoreSpec((int) details.logUniform(50, 1_000), (int) details.logUniform(2_000, 200_000));
         disk = new DiskSpec(0, 0, 0, 0, mergeBytesMax, null, null, lateMarkNanos, store);

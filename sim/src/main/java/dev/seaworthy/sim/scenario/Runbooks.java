@@ -1,8 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
-import java.util.List;
-
 /** Draws the procedures of the manual that the operator follows. */
 final class Runbooks {
     private static final int RESTART_PERCENT = 12;
@@ -12,28 +9,9 @@ final class Runbooks {
 
     private Runbooks() {}
 
-    /** Returns whether it has added one. */
-    static boolean addRollingRestart(Dice dice, FaultPlan plan) {
-        int before = plan.actions().size();
+    static void addRollingRestart(Dice dice, FaultPlan plan) {
         if (plan.voters() > 2 && dice.chance(RESTART_PERCENT) && plan.allows(FaultKind.UPGRADE)) {
             plan.addAction(dice.between(1, plan.healNanos() / 2), ActionKind.ROLLING_RESTART, Manner.PATIENT);
-        }
-        return plan.actions().size() > before;
-    }
-
-    /** Restarts machines of an older release with the newest, one after the other; some not before the heal. */
-    static void addUpgrades(Dice dice, FaultPlan plan, List<MachineSpec> machines) {
-        if (machines.get(0).capabilities() == Capabilities.ALL) {
-            return;
-        }
-        int first = dice.between(1, machines.size());
-        long atNanos = dice.between(1, plan.healNanos() / 2);
-        for (int i = 0; i < machines.size(); i++) {
-            long node = (first - 1L + i) % machines.size() + 1;
-            if (dice.chance(85) && atNanos < plan.healNanos()) {
-                plan.at(atNanos, FaultKind.UPGRADE, null, node, dice.logUniform(1_000_000, plan.electionNanos()));
-            }
-            atNanos += dice.logUniform(plan.electionTimeoutMinNanos(), plan.electionNanos() * 6);
         }
     }
 
@@ -50,8 +28,7 @@ final class Runbooks {
 
     /** For a degraded run with servers. Full disks take the place of its faults and actions. */
     static void addRepair(Dice dice, FaultPlan plan, Scenario scenario) {
-        boolean hasReserve = scenario.disk().mergeBytesMax() != null
-                && scenario.machines().get(0).capabilities() == Capabilities.ALL;
+        boolean hasReserve = scenario.disk().mergeBytesMax() != null;
         long atNanos = dice.between(plan.healNanos() / 6, plan.healNanos() / 3);
         if (hasReserve && dice.chance(LOW_SPACE_PERCENT) && plan.allows(FaultKind.LOW_SPACE)) {
             plan.faults().clear();

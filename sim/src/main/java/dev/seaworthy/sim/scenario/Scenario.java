@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.RecordDraft;
@@ -90,10 +89,8 @@ public record Scenario(
         if (hosts != null) {
             hosts.check(nodes, network, disk, faults);
             var _ = hosts.options(limits, replica);
-            if (replica.hasLeases()
-                    || machines.stream()
-                            .anyMatch(it -> it.electionPriority() != 0 || it.capabilities() != Capabilities.ALL)) {
-                throw new IllegalArgumentException("hosts have no leases, priorities or older releases: remove them");
+            if (replica.hasLeases() || machines.stream().anyMatch(it -> it.electionPriority() != 0)) {
+                throw new IllegalArgumentException("hosts have no leases or priorities: remove them");
             }
             if (voters < 3 || server != null || !actions.isEmpty()) {
                 throw new IllegalArgumentException(
@@ -162,7 +159,6 @@ public record Scenario(
         return new RecordDraft<>(this)
                 .set("profile", name)
                 .set("limits.entryBytesMax", entryBytesMax)
-                .set("machines", machines.stream().map(MachineSpec::serving).toList())
                 .set("workload", calls)
                 .set("actions", plan.actions())
                 .set("faults", plan.faults())

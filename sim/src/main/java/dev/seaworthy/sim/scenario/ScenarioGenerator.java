@@ -254,11 +254,8 @@ public final class ScenarioGenerator {
         long healNanos = timeoutsBeforeHeal() * timeouts.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, timeouts, healNanos, hazards);
         addFaults(plan);
-        boolean restartsAll =
-                profile != Profile.SLOW && Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan);
-        // The operator does not get far while a member stays broken.
-        if (!restartsAll || profile == Profile.DEGRADED) {
-            Runbooks.addUpgrades(randomFor(Dice.Part.UPGRADES), plan, machines);
+        if (profile != Profile.SLOW) {
+            Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan);
         }
         SilentFaults silent = new SilentFaults(seed, plan.electionNanos());
         if (profile != Profile.DEGRADED) {

@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Reads and writes scenarios as JSON, with the fields named and ordered as in the records, and one fault per line.
@@ -35,7 +36,8 @@ import java.util.Optional;
  * does not require may be absent; most have a default. A field with {@code Nanos} in its name also takes a duration
  * such as {@code "300ms"}.
  *
- * <p>Scenarios of older formats are read just as strictly and keep their meaning.
+ * <p>Scenarios of older formats are read just as strictly and keep their meaning, except that all members run the
+ * current release.
  *
  * <p>Thread-safe.
  */
@@ -137,6 +139,11 @@ public final class ScenarioJson {
      * @throws ScenarioFormatException if the text is not a scenario that this code can run
      */
     public static Scenario read(String text, String source) {
+        return read(text, source, _ -> {});
+    }
+
+    /** The same, and passes a sentence to {@code changes} if the scenario cannot keep its meaning. */
+    public static Scenario read(String text, String source, Consumer<String> changes) {
         String json = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         try {
             int format = format(json, source);
@@ -144,6 +151,9 @@ public final class ScenarioJson {
                 // The parser names what was expected, but takes null for a value.
                 return Optional.ofNullable(MAPPER.readValue(json, Scenario.class))
                         .orElseThrow(() -> exception(source, null, "null, expected an object", null));
+            }
+            if (ScenarioUpgrade.replaceOlderReleases(tree)) {
+                changes.accept(source + " has members of releases before 0.6.0, which now run the current release");
             }
             if (format == Scenario.FORMAT) {
                 ScenarioDefaults.complete(tree, MAPPER);

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -134,10 +133,7 @@ final class ScenarioMutator {
         for (MachineSpec machine : parent.machines()) {
             boolean drifts = hazards.allows(Hazards.Circumstance.DRIFT);
             machines.add(new MachineSpec(
-                    drifts ? machine.offsetNanos() : 0,
-                    drifts ? machine.driftPpm() : 0,
-                    machine.electionPriority(),
-                    hazards.allows(FaultKind.UPGRADE) ? machine.capabilities() : Capabilities.ALL));
+                    drifts ? machine.offsetNanos() : 0, drifts ? machine.driftPpm() : 0, machine.electionPriority()));
         }
         return machines;
     }

@@ -43,7 +43,7 @@ final class ScenarioUpgrade {
         if (scenario.remove("clocks") instanceof ArrayNode clocks) {
             for (JsonNode clock : clocks) {
                 if (clock instanceof ObjectNode machine) {
-                    machine.put("electionPriority", 0).put("capabilities", Capabilities.ALL);
+                    machine.put("electionPriority", 0);
                 }
             }
             scenario.set("machines", clocks);
@@ -58,5 +58,22 @@ final class ScenarioUpgrade {
             workload.put("anywherePpm", 50_000).put("localPpm", 0);
         }
         scenario.putArray("actions");
+    }
+
+    /**
+     * Releases up to 0.6.0 could simulate members of releases that no longer join a cluster. These become current ones.
+     *
+     * @return whether there were any
+     */
+    static boolean replaceOlderReleases(JsonNode scenario) {
+        boolean found = scenario.get("server") instanceof ObjectNode server
+                && server.remove("relayNodes") instanceof ArrayNode nodes
+                && !nodes.isEmpty();
+        for (JsonNode it : scenario.path("machines")) {
+            found |= it instanceof ObjectNode machine
+                    && machine.remove("capabilities") instanceof JsonNode bits
+                    && bits.asInt() != Capabilities.ALL;
+        }
+        return found;
     }
 }

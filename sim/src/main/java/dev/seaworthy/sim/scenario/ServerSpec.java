@@ -16,7 +16,6 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param limits the bounds of the server core
  * @param watchLimits the bounds of the watch core
- * @param relayNodes the nodes that do not announce forwarding, and so send and get writes through client ports
  * @param workerMeanNanos the mean time of a job on another thread: a long query, a password, a turn of the watch core
  * @param etcdClientPpm the share of clients and watchers that follow the rules of etcd's Go client; the others run this
  *     project's client core
@@ -42,7 +41,6 @@ import org.jetbrains.annotations.ApiStatus;
 public record ServerSpec(
         ServerLimits limits,
         WatchLimits watchLimits,
-        List<Integer> relayNodes,
         long workerMeanNanos,
         int etcdClientPpm,
         int memberPpm,
@@ -68,7 +66,6 @@ public record ServerSpec(
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
     public ServerSpec {
-        relayNodes = List.copyOf(relayNodes);
         requestFeatures = requestFeatures == null ? null : List.copyOf(requestFeatures);
         requirePositive(limits);
         if (application != null) {
@@ -125,7 +122,6 @@ public record ServerSpec(
         return new ServerSpec(
                 limits,
                 WatchLimits.of(1 << 20, 2 * unitNanos),
-                List.of(),
                 0,
                 0,
                 0,

@@ -52,7 +52,6 @@ final class ServerSpecGenerator {
         ServerSpec drawn = new ServerSpec(
                 limits,
                 random.chance(70) ? watches() : plain.watchLimits(),
-                relayNodes(nodes),
                 random.logUniform(10_000, unitNanos / 10 + 10_000),
                 random.oneOf(0, 500_000, 500_000, 1_000_000),
                 changesMembers ? share(25, 40_000, 200_000) : 0,
@@ -62,8 +61,9 @@ final class ServerSpecGenerator {
                 share(60, 10_000, 200_000),
                 share(50, 20_000, 600_000),
                 valueBytesMax,
-                random.chance(20) ? random.between(unitNanos, 20 * unitNanos) : null,
-                // As in production, an attempt may last longer than a short lease.
+                random.chance(20)
+                        ? random.between(unitNanos, 20 * unitNanos)
+                        : null, // As in production, an attempt may last longer than a short lease.
                 random.chance(10) ? unitNanos + random.between(SECOND_NANOS / 4, 2 * SECOND_NANOS) : null,
                 random.chance(10) ? random.between(unitNanos, 10 * unitNanos) : null,
                 requestFeatures(),
@@ -221,16 +221,5 @@ final class ServerSpecGenerator {
                 new WatcherRegistry.Buffer(random.logUniform(1, 8), random.logUniform(200, 5_000)),
                 percentOfUnit(50, 300),
                 percentOfUnit(5, 200));
-    }
-
-    private List<Integer> relayNodes(int nodes) {
-        List<Integer> relaying = new ArrayList<>();
-        boolean mixed = random.chance(25);
-        for (int node = 1; node <= nodes && mixed; node++) {
-            if (random.chance(50)) {
-                relaying.add(node);
-            }
-        }
-        return relaying;
     }
 }

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
@@ -21,15 +20,6 @@ record SettingsGenerator(KeyedRandom draws, Profile profile, Hazards hazards, Se
     private static final int DRIFT_MAX_PPM = 50_000;
     private static final long OFFSET_MAX_NANOS = 1_000_000_000;
     private static final int MILLION = 1_000_000;
-
-    /** The capabilities of past releases, oldest first. */
-    private static final int[] RELEASES = {
-        Capabilities.NONE,
-        Capabilities.TRANSFER,
-        Capabilities.TRANSFER | Capabilities.SNAPSHOT,
-        Capabilities.TRANSFER | Capabilities.SNAPSHOT | Capabilities.READ_INDEX,
-        Capabilities.ALL & ~Capabilities.LEASE
-    };
 
     /**
      * Draws how many of {@code nodes} machines are voters at first. If {@code nodes} is 0, draws the number of voters
@@ -223,10 +213,6 @@ record SettingsGenerator(KeyedRandom draws, Profile profile, Hazards hazards, Se
                         || !clocks.chance(50))
                 && hazards.allows(Circumstance.DRIFT);
         int driftMaxPpm = profile == Profile.SWARM ? clocks.logUniform(10, DRIFT_MAX_PPM) : DRIFT_MAX_PPM;
-        Dice releases = randomFor(Dice.Part.RELEASES);
-        boolean old = (requirements.contains(TemplateRequirement.OLD_RELEASE) || releases.chance(8))
-                && hazards.allows(FaultKind.UPGRADE);
-        int capabilities = old ? RELEASES[releases.between(0, RELEASES.length - 1)] : Capabilities.ALL;
         Dice priorities = randomFor(Dice.Part.PRIORITIES);
         boolean ranked = priorities.chance(15);
         List<MachineSpec> machines = new ArrayList<>();
@@ -234,8 +220,7 @@ record SettingsGenerator(KeyedRandom draws, Profile profile, Hazards hazards, Se
             machines.add(new MachineSpec(
                     drifting ? clocks.between(0, OFFSET_MAX_NANOS) : 0,
                     drifting ? clocks.between(-driftMaxPpm, driftMaxPpm) : 0,
-                    ranked && node > 1 ? priorities.between(0, 2) : 0,
-                    capabilities));
+                    ranked && node > 1 ? priorities.between(0, 2) : 0));
         }
         return machines;
     }

@@ -159,9 +159,9 @@ enum Template {
     OLD_ANSWERS(List.of(MANY_READS), repeat(times(3, 6), ChangeSteps::handOverWithSlowReplies)),
     /** Heartbeat replies are slow, and then the leader is cut off from its peers but not from its clients. */
     OLD_LEASE(List.of(LEASES, MANY_READS, DRIFTING_CLOCKS), repeat(times(2, 5), ChangeSteps::outliveLease)),
-    /** Machines are restarted with a newer release, one after the other, while the cluster keeps working. */
-    ROLLING_UPGRADE(
-            List.of(OLD_RELEASE, FREQUENT_SNAPSHOTS),
+    /** The operator moves the leadership and replaces members, while new leaders are cut off. */
+    DISTURBED_MAINTENANCE(
+            List.of(FREQUENT_SNAPSHOTS),
             repeat(times(2, 4), act(PATIENT, TRANSFER, ADD_LEARNER, SWAP)),
             on(times(1, 3), soonAfter(4, BECAME_LEADER), cutOff(AN_ELECTION))),
 

@@ -24,8 +24,6 @@ enum TemplateRequirement {
     SHORT_SESSIONS,
     /** Most operations are reads. */
     MANY_READS,
-    /** Machines start with an older release. */
-    OLD_RELEASE,
     /** The log has no queue, so that several batches can be unsynced at once. */
     UNQUEUED_LOG,
     /** Entries for lagging followers come from the disk, and take long. */

@@ -6,7 +6,6 @@ import dev.seaworthy.sim.network.SimNetwork;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -37,12 +36,6 @@ public final class Connection {
     private boolean broken;
     private boolean closed;
 
-    /** When the client notices that it is broken. */
-    private long closedNanos;
-
-    /** When the last message arrives that a fault may have delayed. Later messages wait behind it. */
-    private long delayedUntilNanos;
-
     /**
      * Connects a network endpoint to a node.
      *
@@ -60,14 +53,6 @@ public final class Connection {
     /** Whether the client has noticed that the connection is broken. */
     public boolean isClosed() {
         return closed;
-    }
-
-    /** Until when an earlier fault keeps a new call from ending; empty if none does. */
-    OptionalLong blockedUntilNanos() {
-        if (broken) {
-            return OptionalLong.of(closedNanos);
-        }
-        return delayedUntilNanos > world.now() ? OptionalLong.of(delayedUntilNanos) : OptionalLong.empty();
     }
 
     public long id() {
@@ -108,14 +93,8 @@ public final class Connection {
             return;
         }
         broken = true;
-        closedNanos = noticedNanos();
-        // A reset shows only with the next message, which may be a write that has just been relayed.
-        if (isRelaying() && world.server(toServer.from) != null) {
-            world.server(toServer.from).oracle.relayedOnBlockedConnection(closedNanos);
-        }
-        world.schedule(closedNanos, 0, () -> {
+        world.schedule(noticedNanos(), 0, () -> {
             closed = true;
-            disturbRelay();
             List.copyOf(calls).forEach(call -> call.onConnectionLost(server != null));
         });
         if (server != null) {
@@ -123,17 +102,6 @@ public final class Connection {
             server.schedule(
                     noticedNanos(), () -> server.input(() -> List.copyOf(calls).forEach(RemoteCall::closeAtServer)));
         }
-    }
-
-    /** A fault that may be long over has broken a relay's connection, and only now has an effect. */
-    private void disturbRelay() {
-        if (isRelaying()) {
-            world.service().disturb(toServer.from);
-        }
-    }
-
-    private boolean isRelaying() {
-        return toServer.from <= world.scenario().nodes() && !calls.isEmpty();
     }
 
     private long noticedNanos() {
@@ -179,9 +147,6 @@ public final class Connection {
                 Message message = unsent.remove();
                 retransmissions = 0;
                 lastArrivalNanos = Math.max(lastArrivalNanos, network.deliveryNanos(0));
-                if (network.isDelayed(from, to)) {
-                    delayedUntilNanos = Math.max(delayedUntilNanos, lastArrivalNanos);
-                }
                 world.schedule(lastArrivalNanos, machine, () -> deliver(message));
             }
         }

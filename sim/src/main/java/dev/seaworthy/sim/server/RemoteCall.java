@@ -1,11 +1,9 @@
 package dev.seaworthy.sim.server;
 
 import dev.seaworthy.kv.KvReply;
-import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.CallHandle;
 import dev.seaworthy.server.api.CallListener;
-import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
@@ -105,22 +103,13 @@ public final class RemoteCall<R> {
                 origin.attempt(),
                 at.node,
                 call.request() instanceof KvRequest.Read<?> read && !read.serializable()));
-        if (call.request() instanceof ApplicationRequest.Submit && !world.runsNewestRelease(at.node)) {
-            // An older release has no application. The core that stands for it would check only the other members.
-            endAtServer(false);
-            respond(new Outcome.Rejected<>(Cause.MEMBER_LACKS_STATE_MACHINE, at.node), false);
-            return;
-        }
-
         record = new CallRecord<>(world, origin, at.node, call, stream == null ? null : stream.record);
         at.oracle.arrived(record);
         at.input(() -> handle = at.core().submit(call, new ServerEnd()));
         if (call.request() instanceof MaintenanceRequest.MoveLeader && !endedAtServer) {
             world.service().disturb(at.node);
         }
-        if (!call.relayed()) {
-            world.onRequest(at.node, call.request());
-        }
+        world.onRequest(at.node, call.request());
     }
 
     /** The client has cancelled the call, has read its response, or is gone. */

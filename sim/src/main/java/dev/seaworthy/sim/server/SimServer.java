@@ -86,7 +86,7 @@ public final class SimServer {
         watches = new WatchThread(world, this, machine.store().view(), draws);
         ServerPorts ports = new ServerPorts(
                 this::submitJob,
-                new SimRelay(world, this, incarnation),
+                null,
                 new SimCryptography(draws),
                 url -> url.startsWith(SCHEME) ? url.substring(SCHEME.length()) : null,
                 new Observer(),
@@ -129,12 +129,9 @@ public final class SimServer {
         return core;
     }
 
-    /** The capabilities that the process announces if it runs the newest release. */
+    /** The capabilities that the process announces. */
     public int capabilities() {
-        boolean relays = world.spec().relayNodes().contains(node);
-        return Capabilities.ALL
-                | Capabilities.FULL_DISK_NOTICES
-                | core.capabilities() & ~(relays ? Capabilities.FORWARDING : Capabilities.NONE);
+        return Capabilities.ALL | Capabilities.FULL_DISK_NOTICES | core.capabilities();
     }
 
     /** Whether it has yet to catch up for the first time. */

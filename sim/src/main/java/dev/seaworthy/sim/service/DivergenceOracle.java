@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Makes replicas of one group differ, and checks both directions of the comparison: every reported divergence was
@@ -197,10 +196,7 @@ public final class DivergenceOracle {
     /** Makes the running replica of a node differ from its next command on. */
     public void inject(int node, Fault fault) {
         Source source = current.get(node);
-        if (source != null
-                && source.kind == null
-                && world.scenario().replica().digestNanos() != null
-                && model.replicas.runsNewestRelease(node)) {
+        if (source != null && source.kind == null && world.scenario().replica().digestNanos() != null) {
             boolean comparesAllStates = world.scenario().replica().otherDigestNode() == null;
             source.mayReplay = false;
             source.kind = fault.id() % 3 == 0 || !comparesAllStates ? Divergence.Kind.RESULTS : Divergence.Kind.STATE;
@@ -272,7 +268,6 @@ public final class DivergenceOracle {
                 && source.real.state() != null
                 && world.scenario().replica().digestNanos() != null
                 && world.scenario().replica().otherDigestNode() == null
-                && model.allRunNewestRelease()
                 && oracles.committedConfiguration()
                         .learners()
                         .contains(replica.core().self())
@@ -299,8 +294,7 @@ public final class DivergenceOracle {
             boolean isComparable = model.allServe(sinceNanos)
                     && model.isMember(source.node)
                     && replica.core().configuration().voters().size() > 1
-                    && (isOfState ? sinceNanos > world.scenario().healNanos() : restoredNanos < sinceNanos)
-                    && IntStream.rangeClosed(1, world.scenario().nodes()).allMatch(model.replicas::runsNewestRelease);
+                    && (isOfState ? sinceNanos > world.scenario().healNanos() : restoredNanos < sinceNanos);
             if (world.judges(Check.DIVERGENCE_IS_REPORTED, isComparable ? null : "not all members could compare")) {
                 requireReport(source, replica);
             } else if (isOfState && sinceNanos <= world.scenario().healNanos()) {

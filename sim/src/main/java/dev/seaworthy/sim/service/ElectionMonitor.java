@@ -78,9 +78,7 @@ final class ElectionMonitor {
     private void checkSlowLeader(int leader) {
         boolean lags = !healthy.get(leader)
                 && world.scenario().progressUnitNanos() == world.timeoutNanos()
-                && (lagsForItsDisk(leader) || delaysCalls(leader))
-                && seen.configuration(leader).members().stream()
-                        .allMatch(it -> !service.runs(it) || replicas.runsNewestRelease((int) it.nodeId()));
+                && (lagsForItsDisk(leader) || delaysCalls(leader));
         laggingNanos = Math.max(
                 0,
                 Math.min(laggingNanos + (lags ? 1 : -1) * world.timeoutNanos() / 2, world.now() - seen.electedNanos()));
@@ -145,6 +143,7 @@ final class ElectionMonitor {
         return !seen.isTransferring()
                 && !replicas.isPaused(leader)
                 && !world.faults().isCutOff(leader)
-                && !((hangs || replicas.suffersFromFullDisk(leader)) && replicas.runsNewestRelease(leader));
+                && !hangs
+                && !replicas.suffersFromFullDisk(leader);
     }
 }

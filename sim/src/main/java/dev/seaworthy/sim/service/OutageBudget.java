@@ -141,7 +141,6 @@ final class OutageBudget {
     void onFutileTransfer(int leader, int target) {
         if (undisturbedNanos() > TimeBound.DETECTION.nanos(world.scenario())
                 && service.isHealthy(leader)
-                && service.allRunNewestRelease()
                 && world.faults().suffers(target, EVIDENT::contains)) {
             report(
                     Obligation.AVAILABILITY,

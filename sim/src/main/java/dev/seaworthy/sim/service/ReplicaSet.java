@@ -17,11 +17,6 @@ public interface ReplicaSet {
     /** Whether its running process is paused. */
     boolean isPaused(int node);
 
-    boolean runsNewestRelease(int node);
-
-    /** Whether its release can serve as a follower, and can apply the state of the others. */
-    boolean runsUsableRelease(int node);
-
     /** Whether its state machine is on disk. */
     boolean hasDatabase(int node);
 

@@ -15,17 +15,15 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * The service windows of one group: which members must serve, and since when. Every bound on time before the end of a
  * run refers to this.
  *
- * <p>A member is <em>healthy</em> if no fault affects it, and its release is {@linkplain ReplicaSet#runsUsableRelease
- * usable}. Its window opens as soon as it is seen to follow a leader closely, as a majority does. The
- * {@link Obligation}s say by when that must be. Faults and the operator's actions {@linkplain #disturb close} the
- * window. An election or a transfer that the group begins itself counts against its {@link OutageBudget}. A member that
- * falls behind, or loses its leader, still has to serve.
+ * <p>A member is <em>healthy</em> if no fault affects it. Its window opens as soon as it is seen to follow a leader
+ * closely, as a majority does. The {@link Obligation}s say by when that must be. Faults and the operator's actions
+ * {@linkplain #disturb close} the window. An election or a transfer that the group begins itself counts against its
+ * {@link OutageBudget}. A member that falls behind, or loses its leader, still has to serve.
  *
  * <p>A run with tiny limits or a noisy network is not {@linkplain #isStrict strict}: its load can exceed its capacity,
  * so it owes only progress. Its calls are judged nevertheless, for as long as their member keeps up.
@@ -167,10 +165,6 @@ public final class ServiceModel {
         return replicas.oracles().leader();
     }
 
-    public boolean allRunNewestRelease() {
-        return IntStream.range(1, closedNanos.length).allMatch(replicas::runsNewestRelease);
-    }
-
     /** Within how long a call that ends now must have succeeded. */
     public long callNanos() {
         return (isQuiet && world.now() >= delayedUntilNanos ? TimeBound.CALL : TimeBound.RETRIES)
@@ -183,9 +177,7 @@ public final class ServiceModel {
     }
 
     public boolean isHealthy(int node) {
-        return replicas.replica(node) != null
-                && replicas.runsUsableRelease(node)
-                && world.disturbances().healthyNanos(node) > 0;
+        return replicas.replica(node) != null && world.disturbances().healthyNanos(node) > 0;
     }
 
     /** Whether the healthy members that have all their data are a quorum. */
@@ -417,8 +409,7 @@ public final class ServiceModel {
 
     /** The others commit without the leader's disk. But a database on that disk must apply each command. */
     private boolean leadsInSpiteOfItsDisk(int leader) {
-        return replicas.runsUsableRelease(leader)
-                && !replicas.hasDatabase(leader)
+        return !replicas.hasDatabase(leader)
                 && world.faults().hasSufferedOnly(leader, TOLERABLE, TimeBound.DETECTION.nanos(world.scenario()));
     }
 
@@ -428,7 +419,6 @@ public final class ServiceModel {
                 && world.now() - closedNanos[Disturbances.ALL] > nanos
                 && JOBS_PER_CALL * world.machine(leader).database().delayNanos()
                         < TimeBound.RETRIES.nanos(world.scenario())
-                && allRunNewestRelease()
                 && world.faults()
                         .hasSufferedOnly(
                                 leader, isStrict && world.scenario().hosts() == null ? OF_LEADER : DELAYING, nanos);

@@ -142,7 +142,6 @@ final class EnvironmentShrinker {
         for (RecordComponent group : ServerLimits.class.getRecordComponents()) {
             variants.reset("server.limits", plain.limits(), group.getName());
         }
-        variants.set("server.relayNodes", List.of());
         for (String name : List.of("workerMeanNanos", "etcdClientPpm", "memberPpm", "maintenancePpm")) {
             variants.set("server." + name, 0);
         }

@@ -3,7 +3,6 @@ package dev.seaworthy.sim.oracle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
@@ -100,11 +99,11 @@ final class ScriptedRun {
     }
 
     ScriptedRun start(int node, HardState state, List<LogEntry> entries, LogStart start) {
-        return start(node, new Restored(configuration, state, start, entries), Capabilities.ALL);
+        return start(node, new Restored(configuration, state, start, entries));
     }
 
-    ScriptedRun start(int node, Restored restored, int capabilities) {
-        oracles.onStarted(node, restored, capabilities);
+    ScriptedRun start(int node, Restored restored) {
+        oracles.onStarted(node, restored);
         return this;
     }
 

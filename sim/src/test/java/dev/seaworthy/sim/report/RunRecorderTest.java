@@ -265,7 +265,7 @@ class RunRecorderTest {
 
     @Tag("slow")
     @Test
-    void relayedCallsAreReceived() throws IOException {
+    void forwardedCallsAreReceived() throws IOException {
         RunRecorder run = new RunRecorder(null);
         ScenarioRun.run(Reports.recorded("144-"), run);
         assertTrue(run.recording().events().stream()

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.depth.Depth;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.util.EnumSet;
@@ -43,7 +42,6 @@ class PortfolioTest {
             for (MachineSpec machine : scenario.machines()) {
                 assertEquals(0, machine.driftPpm());
                 assertEquals(0, machine.offsetNanos());
-                assertEquals(Capabilities.ALL, machine.capabilities());
             }
         }
     }
@@ -123,7 +121,6 @@ class PortfolioTest {
                 hazards.allows(Hazards.Circumstance.NOISE) || scenario.network().hasNoNoise(), what);
         for (MachineSpec machine : scenario.machines()) {
             assertTrue(hazards.allows(Hazards.Circumstance.DRIFT) || machine.driftPpm() == 0, what);
-            assertTrue(hazards.allows(FaultKind.UPGRADE) || machine.capabilities() == Capabilities.ALL, what);
         }
     }
 

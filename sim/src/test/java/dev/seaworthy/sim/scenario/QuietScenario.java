@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.scenario;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import java.util.Collections;
@@ -21,7 +20,7 @@ public final class QuietScenario {
                 new ReplicaSpec(50, 1 << 20, ReplicaSpec.NO_LEASES),
                 network,
                 disk,
-                Collections.nCopies(nodes, new MachineSpec(0, 0, 0, Capabilities.ALL)),
+                Collections.nCopies(nodes, new MachineSpec(0, 0, 0)),
                 SessionLimits.DEFAULT,
                 new WorkloadSpec(clients, 1, 1, 0, 0, 0, 1, 1, 1),
                 List.of(),

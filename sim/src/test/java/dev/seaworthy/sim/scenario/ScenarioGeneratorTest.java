@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.depth.Depth;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Limits;
 import java.nio.charset.StandardCharsets;
@@ -179,7 +178,6 @@ class ScenarioGeneratorTest {
             features.add("blackout " + isBlackout(scenario));
             features.add("spares " + (scenario.voters() < scenario.nodes()));
             features.add("leases " + scenario.replica().hasLeases());
-            features.add("old release " + (scenario.machines().get(0).capabilities() != Capabilities.ALL));
             features.add("small cache " + (scenario.replica().logCacheBytesMax() < 2_000));
             features.add("short sessions " + (scenario.sessions().sessionTtlNanos() < scenario.healNanos()));
             features.add("few sessions " + (scenario.sessions().sessionsMax() < 5));
@@ -213,7 +211,7 @@ class ScenarioGeneratorTest {
         assertEquals(EnumSet.allOf(TriggerEvent.class), triggers);
         assertEquals(EnumSet.allOf(ActionKind.class), actions);
         assertEquals(EnumSet.allOf(Manner.class), manners);
-        assertEquals(24, features.size(), features::toString);
+        assertEquals(22, features.size(), features::toString);
         assertEquals(seeds * 0.25, profiles.get("degraded"), seeds * 0.03);
         assertEquals(seeds * 0.19, profiles.get("everything"), seeds * 0.03);
         assertEquals(seeds * 0.21, profiles.get("swarm"), seeds * 0.03);

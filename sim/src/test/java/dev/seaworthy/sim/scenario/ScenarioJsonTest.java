@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -56,7 +57,7 @@ class ScenarioJsonTest {
                 "snapshotMeanNanos": 5000000
               },
               "machines": [
-                {"offsetNanos": 5, "driftPpm": -20, "electionPriority": 0, "capabilities": 31}
+                {"offsetNanos": 5, "driftPpm": -20, "electionPriority": 0}
               ],
               "sessions": {
                 "sessionsMax": 3,
@@ -301,5 +302,17 @@ class ScenarioJsonTest {
         assertTrue(message.startsWith(place + what), () -> message + "\ninstead of\n" + place + what);
         assertEquals(line, thrown.line(), message);
         assertTrue(!message.contains("dev.seaworthy") && !message.contains("com.fasterxml"), message);
+    }
+
+    @Test
+    void membersOfOlderReleasesBecomeCurrentOnesWithANotice() {
+        String current = "{\"nodes\": 1, \"machines\": [{\"driftPpm\": 5}]}";
+        List<String> notices = new ArrayList<>();
+        for (int bits : new int[] {31, 3}) {
+            String saved = current.replace("5}", "5, \"capabilities\": " + bits + "}");
+            assertEquals(ScenarioJson.read(current, "now"), ScenarioJson.read(saved, "bits " + bits, notices::add));
+        }
+        assertEquals(
+                List.of("bits 3 has members of releases before 0.6.0, which now run the current release"), notices);
     }
 }

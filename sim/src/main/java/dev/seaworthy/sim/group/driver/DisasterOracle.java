@@ -206,15 +206,6 @@ final class DisasterOracle {
 
     /** A host reports that it has restored a group. */
     void onRestored(SimHost host, BackupCalls.Target target) {
-        if (cluster.hosts.stream()
-                .anyMatch(it -> it.runsOldRelease
-                        && !it.isFenced
-                        && !target.exemptNodeIds().contains((long) it.id))) {
-            report(
-                    "OLD_RELEASE_IGNORED",
-                    Sentence.node(host.id),
-                    " restores group " + target.groupId() + ", which a host of release 0.3.0 cannot follow");
-        }
         boolean isStored = host.disk.registered().stream()
                 .anyMatch(it ->
                         it.id.groupId() == target.groupId() && it.id.member().diskId() > target.replacedVersion());

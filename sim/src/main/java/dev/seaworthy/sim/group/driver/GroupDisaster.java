@@ -125,7 +125,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
             prepareGroups();
             mover.suspendDuring(() -> {
                 keepCalling();
-                draws.oneOf(survivors).runsOldRelease = draws.percent(50);
                 pause(3);
                 forEachUntil("NO_BACKUP", it -> backups.containsKey(it.id), this::save);
                 limits.exceedBackups(draws.oneOf(survivors), originals.get(0).id);
@@ -215,7 +214,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
             survivors.remove(lost);
             lose(lost);
         }
-        survivors.stream().filter(it -> it.runsOldRelease).findAny().ifPresent(this::upgrade);
         world.runFor(RETRY_TIMEOUTS * world.timeoutNanos());
         lagging.start();
         world.runFor(RETRY_TIMEOUTS * world.timeoutNanos());
@@ -240,22 +238,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
         world.runFor(world.timeoutNanos());
         others.forEach(SimHost::start);
         return leader;
-    }
-
-    /** Before the upgrade, another host gets a restore, which it must refuse. */
-    private void upgrade(SimHost old) {
-        for (SimHost host : survivors.stream()
-                .filter(it -> it.isUp() && !it.equals(old))
-                .limit(1)
-                .toList()) {
-            BackupCalls.Target target =
-                    new BackupCalls.Target(unusedGroupId(), idsOf(List.of(host)), 0, idsOf(lostHosts()));
-            if (restoreAt(host, target, firstBackup()).orElse(null) instanceof GroupReply.Failed<Void> refusal) {
-                operator.onWarning(refusal.message());
-            }
-        }
-        old.runsOldRelease = false;
-        failPower(old);
     }
 
     private void repairAmidFaults(GroupGhost group) {
@@ -309,7 +291,6 @@ final class GroupDisaster implements RecoveryOperator.Disaster {
     private void returnHosts() {
         List<SimHost> lost = lostHosts();
         List<SimHost> excluded = lost.stream().filter(it -> it.isFenced).toList();
-        lost.forEach(it -> it.runsOldRelease = false);
         lost.forEach(GroupDisaster::bringBack);
         survivors.forEach(SimHost::pause);
         // Each restart lets them elect leaders of a higher term, if they are a majority.

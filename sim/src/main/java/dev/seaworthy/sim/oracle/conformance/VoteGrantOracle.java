@@ -89,9 +89,7 @@ final class VoteGrantOracle {
         Message cause = process.cause;
         if (cause == null || cause.term() != newTerm) {
             unheardTerm = newTerm;
-            if (newTerm > process.hardState.term() + 1
-                    || process.leaderId == 0
-                    || !knows(Capabilities.LATENCY_PROBES)) {
+            if (newTerm > process.hardState.term() + 1 || process.leaderId == 0) {
                 requireNoUnheardTerm();
             }
         } else if (mustTurnAway(cause)) {
@@ -126,8 +124,7 @@ final class VoteGrantOracle {
     }
 
     private boolean mustTurnAway(Message message) {
-        boolean ordered =
-                message instanceof Message.RequestVote request && request.transfer() && knows(Capabilities.TRANSFER);
+        boolean ordered = message instanceof Message.RequestVote request && request.transfer();
         return LastEntry.of(message) != null
                 && !ordered
                 && (process.role == RoleName.LEADER || process.nowNanos < promisedUntilNanos);

@@ -91,17 +91,6 @@ final class Channel {
         return attempt;
     }
 
-    /** Sends a call without credentials that is marked as relayed, and ignores its outcome. */
-    <R> void sendAsRelay(Operation operation, int node, Request<R> request) {
-        Call<R> own = call(node, request, operation.units(1), false);
-        transmit(
-                operation,
-                node,
-                new Attempt(),
-                new Call<>(request, Credentials.NONE, own.connection(), 0, own.timeoutNanos(), false, true),
-                ResponseListener.ignoring());
-    }
-
     /** Opens a watch stream, and passes it to {@code opener} as soon as requests can be sent on it. */
     Attempt watch(
             Operation operation,

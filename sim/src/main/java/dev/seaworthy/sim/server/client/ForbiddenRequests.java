@@ -4,7 +4,6 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.KvRequest;
-import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberList;
@@ -68,8 +67,6 @@ final class ForbiddenRequests {
         }
         sendWithoutTimeout(any, new LockRequest.Acquire(LockWorkload.ELECTION, 0, new byte[0]))
                 .cancel();
-        // Any client can claim to be a member that relays.
-        session.channel().sendAsRelay(session.operation(), any, new LeaseRequest.Renew(List.of()));
         session.call(
                 any,
                 new MaintenanceRequest.GetStatus(),

@@ -84,7 +84,6 @@ final class AvailabilityOracle {
                 && call.rejection() == Cause.NO_LEADER
                 && call.arrivedNanos < retryNanos
                 && call.excuse() != null
-                && call.relayHeldUntilNanos < retryNanos
                 && cluster.service().excuse(call.node, retryNanos) == null
                 && !mayBeFirstUse(call)) {
             call.report(Obligation.AVAILABILITY, "NOT_RESUMED", "has waited for a leader that its member has long had");
@@ -98,8 +97,6 @@ final class AvailabilityOracle {
             return ofCluster;
         } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
             return "a broken member may run a release without the feature";
-        } else if (call.metBlockedRelay) {
-            return "its member relays on a connection that a fault blocks";
         } else if (call.cancelled
                 && (call.waitsForOthers() || call.cancelledNanos - call.arrivedNanos <= boundNanos(call))) {
             return "the client has cancelled it";

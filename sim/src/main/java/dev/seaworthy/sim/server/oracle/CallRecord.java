@@ -30,7 +30,7 @@ public final class CallRecord<R> {
     /**
      * The origin of a call.
      *
-     * @param client the client, from 1; 0 for a watcher or a relaying member
+     * @param client the client, from 1; 0 for a watcher
      * @param attempt the number of the call among those of the operation, from 1
      */
     public record Origin(int client, long operation, int attempt) {}
@@ -99,15 +99,6 @@ public final class CallRecord<R> {
     /** Whether a disk was full during the call. */
     boolean metFullDisk;
 
-    /** Whether its member has relayed a write while it was open. */
-    boolean wasOpenDuringRelay;
-
-    /** Until when a former leader, or a fault, has held up such a write. It cannot be retried before. */
-    long relayHeldUntilNanos = Long.MIN_VALUE;
-
-    /** Whether it may have waited for a write on a connection that a fault had delayed, or broken unnoticed. */
-    boolean metBlockedRelay;
-
     /** Null while the call is open. */
     Outcome<R> outcome;
 
@@ -165,7 +156,7 @@ public final class CallRecord<R> {
         return outcome instanceof Outcome.Rejected<R> rejected ? rejected.cause() : null;
     }
 
-    /** Whether it is a read of keys or a query, which is neither forwarded nor relayed. */
+    /** Whether it is a read of keys or a query, which is not forwarded. */
     boolean onlyReads() {
         return request() instanceof KvRequest.Read || request() instanceof ApplicationRequest.Query;
     }

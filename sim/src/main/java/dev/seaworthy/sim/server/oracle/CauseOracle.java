@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.KvLimits;
@@ -19,11 +18,8 @@ import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
-import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -121,6 +117,9 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
                     TOO_MANY_OPERATIONS,
                     QUERY_FAILED,
                     MEMBER_STATE_MACHINE_DIFFERS,
+                    MEMBER_RUNS_OLDER_RELEASE,
+                    MEMBER_LACKS_STATE_MACHINE,
+                    CAPABILITY_MISSING,
                     LEADER_LACKS_HASHED_PASSWORD -> false;
             case NOT_LEADER ->
                 request instanceof MaintenanceRequest.MoveLeader && cluster.leaderKnownTo(call.node) != call.node;
@@ -138,9 +137,6 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
             case REQUEST_TOO_LARGE -> invalidity(request) == cause || mayExceedEntry(call);
             case TTL_TOO_LARGE, PASSWORD_TOO_LONG, NO_STATE_MACHINE, BAD_MEMBER_URLS, BAD_MEMBER_NAME ->
                 invalidity(request) == cause;
-            case MEMBER_RUNS_OLDER_RELEASE, MEMBER_LACKS_STATE_MACHINE, CAPABILITY_MISSING ->
-                runsOldRelease(rejected.nodeId())
-                        || beganWithOldRelease(rejected.nodeId()) && isBroken(rejected.nodeId(), call);
             case MEMBER_UNHEARD -> mayRunEarlierRelease(call, rejected.nodeId()) && isBroken(rejected.nodeId(), call);
             case EVENTS_DISCARDED, FUTURE_SEQUENCE ->
                 request instanceof ApplicationRequest.AwaitEvents await
@@ -205,21 +201,6 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
         return call.request() instanceof LockRequest
                 ? bytesMax < Limits.DEFAULT.entryBytesMax()
                 : call.call.bytes() + COMMAND_OVERHEAD_BYTES > bytesMax;
-    }
-
-    /** @param nodeId 0 for any member */
-    private boolean runsOldRelease(long nodeId) {
-        return IntStream.rangeClosed(1, cluster.scenario().nodes())
-                .anyMatch(node ->
-                        (nodeId == 0 || nodeId == node) && cluster.isMember(node) && !cluster.runsNewestRelease(node));
-    }
-
-    /** @param nodeId 0 for any node */
-    private boolean beganWithOldRelease(long nodeId) {
-        List<MachineSpec> machines = cluster.scenario().machines();
-        return IntStream.range(0, machines.size())
-                .anyMatch(i ->
-                        (nodeId == 0 || nodeId == i + 1L) && machines.get(i).capabilities() != Capabilities.ALL);
     }
 
     /** @param nodeId 0 for any member */

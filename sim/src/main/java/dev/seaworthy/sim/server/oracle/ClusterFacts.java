@@ -78,6 +78,4 @@ public interface ClusterFacts extends ViolationSink {
 
     /** When a fault last failed a checkpoint; negative if none ever has. */
     long checkpointFailedNanos();
-
-    boolean runsNewestRelease(int node);
 }

@@ -4,9 +4,7 @@ import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
-import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
-import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
@@ -40,8 +38,6 @@ final class LeaderLossOracle {
 
     /** In virtual time, when the last run ended in which it knew a leader, and in which it led. */
     private long knewLeaderNanos = -1;
-
-    private long ledNanos = -1;
 
     /** In virtual time, the moment of {@link #lostNanos}. */
     private long lostVirtualNanos;
@@ -91,9 +87,6 @@ final class LeaderLossOracle {
                     "UNKNOWN_WITHOUT_LEADER",
                     "has an unknown outcome, although it had no leader to go to");
         }
-        if (call.call.relayed()) {
-            checkRelayed(call);
-        }
         if (call.rejection() != Cause.NO_LEADER || call.cancelled) {
             return;
         }
@@ -106,34 +99,10 @@ final class LeaderLossOracle {
                         "ENDED_IN_SHARED_STALL",
                         "was ended, although all members wait for their state machines");
             }
-        } else if (mustWait(call) && nowNanos - call.startedNanos < expectedWaitNanos(call, limits)) {
+        } else if (!call.call.requiresLeader() && nowNanos - call.startedNanos < expectedWaitNanos(call, limits)) {
             long millis = (nowNanos - call.startedNanos) / 1_000_000;
             call.report(LEADER_LOSS, "NOT_RETRIED", "waited only " + millis + " ms for a leader");
         }
-    }
-
-    /** Only a leader takes a relayed write, so that none circulates. */
-    private void checkRelayed(CallRecord<?> call) {
-        boolean leads = cluster.leaderKnownTo(node) == node;
-        boolean isDecided = call.done() != null
-                || call.request() instanceof LeaseRequest.Renew && call.rejection() == Cause.NOT_AUTHENTICATED;
-        if (isDecided
-                && !leads
-                && !call.atLeader
-                && ledNanos < call.arrivedNanos
-                && !(call.request() instanceof KvRequest.CompactAt)) {
-            call.report(LEADER_LOSS, "RELAYED_AGAIN", "was relayed to a follower, which has taken it");
-        } else if (call.rejection() == Cause.NOT_LEADER && leads && call.atLeader) {
-            call.report(LEADER_LOSS, "LEADERSHIP_DENIED", "was relayed to the leader, which denies that it leads");
-        }
-    }
-
-    /** A member that has relayed renewals without a token retries them itself, by then with a token. */
-    private static boolean mustWait(CallRecord<?> call) {
-        boolean relayedAnonymously = call.call.relayed()
-                && call.request() instanceof LeaseRequest.Renew
-                && call.call.credentials().equals(Credentials.NONE);
-        return !call.call.requiresLeader() && !relayedAnonymously;
     }
 
     /** For how long a call is retried at least. */
@@ -149,7 +118,6 @@ final class LeaderLossOracle {
         hasLeader = cluster.leaderKnownTo(node) != 0 && !cluster.replica(node).isStalled();
         everHadLeader |= hasLeader;
         knewLeaderNanos = cluster.leaderKnownTo(node) != 0 ? cluster.now() : knewLeaderNanos;
-        ledNanos = cluster.leaderKnownTo(node) == node ? cluster.now() : ledNanos;
         if (hadLeader || lostNanos < 0) {
             lostNanos = nowNanos;
             lostVirtualNanos = cluster.now();

@@ -11,7 +11,6 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.Cause;
-import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
@@ -50,9 +49,6 @@ final class LockOracle {
 
     /** By their value, when the entries were first seen in a queue. */
     private final TreeMap<ByteBuffer, Long> writtenNanos = new TreeMap<>();
-
-    /** By the key of an entry, when a leader has last rejected its relayed deletion because of a limit. */
-    private final TreeMap<ByteBuffer, Long> limitedNanos = new TreeMap<>();
 
     private record Abandoned(CallRecord<?> call, byte[] name, long sinceNanos) {}
 
@@ -105,15 +101,6 @@ final class LockOracle {
                     call.committedIndex,
                     await.name(),
                     head -> leader.equals(head) && leader.modRevision() != await.seenRevision());
-        }
-    }
-
-    /** A leader has rejected a relayed call because of a limit, as it would a client's. */
-    void relayMetLimit(CallRecord<?> call) {
-        if (call.request() instanceof KvRequest.Write write && isDeletion(write.command())) {
-            byte[] key =
-                    ((Transaction) write.command()).conditions().get(0).keys().first();
-            limitedNanos.put(ByteBuffer.wrap(key), cluster.now());
         }
     }
 
@@ -198,7 +185,6 @@ final class LockOracle {
         return owner.call().rejection() != null
                 || cluster.now() - removalNanos
                                 > Math.max(owner.sinceNanos(), cluster.service().servingSinceNanos(node))
-                        && cluster.now() - removalNanos > limitedNanos.getOrDefault(ByteBuffer.wrap(pair.key()), 0L)
                         && (!joining.containsKey(value)
                                 || cluster.restoredNanos(node) < owner.call().arrivedNanos
                                         && cluster.now() - removalNanos > writtenNanos.get(value))

@@ -50,12 +50,8 @@ record MemberRecordOracle(ClusterFacts cluster, CommittedLog log) {
                         && (record.peerUrls().isEmpty() || record.peerUrls().equals(entry.peerUrls()));
     }
 
-    /**
-     * Called periodically.
-     *
-     * @param relayLimitNanos when a relayed call last met a limit of the leader
-     */
-    void checkProgress(long relayLimitNanos) {
+    /** Called periodically. */
+    void checkProgress() {
         for (int node = 1; node <= cluster.scenario().nodes(); node++) {
             MemberRecord record = log.latest().members().of(node);
             boolean isNamed = record != null && record.name().equals("node-" + node);
@@ -68,7 +64,7 @@ record MemberRecordOracle(ClusterFacts cluster, CommittedLog log) {
                 cluster.service()
                         .pending(
                                 isNamed ? Obligation.PROMOTION : Obligation.ANNOUNCEMENT,
-                                Arrays.asList(node, record, relayLimitNanos),
+                                Arrays.asList(node, record),
                                 mustStay
                                         ? "the states differ"
                                         : cluster.service().excuse(node, cluster.now()),

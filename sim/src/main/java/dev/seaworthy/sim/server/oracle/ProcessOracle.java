@@ -60,9 +60,6 @@ public final class ProcessOracle {
     /** Until when the query of a call that has ended may still take a place in the database's queue. */
     private long abandonedQueryUntilNanos = -1;
 
-    /** Until when a fault blocks a connection on which it has relayed a write. */
-    private long relayBlockedUntilNanos = Long.MIN_VALUE;
-
     ProcessOracle(ClusterFacts cluster, ServerOracles oracles, int node) {
         this.cluster = cluster;
         this.oracles = oracles;
@@ -85,9 +82,7 @@ public final class ProcessOracle {
         }
         arrived.add(call);
         noteLimits();
-        if (!call.call.relayed()) {
-            oracles.arrived(call);
-        }
+        oracles.arrived(call);
     }
 
     private void noteLimits() {
@@ -103,22 +98,6 @@ public final class ProcessOracle {
         newestQuery = query;
         databaseQueries.add(query);
         return () -> databaseQueries.remove(query);
-    }
-
-    /** It relays a write on a connection that a fault has broken or delayed, with an effect until this time. */
-    public void relayedOnBlockedConnection(long untilNanos) {
-        relayBlockedUntilNanos = Math.max(relayBlockedUntilNanos, untilNanos);
-    }
-
-    /** A write that it has relayed at this time has an outcome. */
-    public void relayEnded(long sentNanos) {
-        boolean wasHeld = cluster.service().excuse(node, sentNanos) != null;
-        for (CallRecord<?> call : open) {
-            call.wasOpenDuringRelay = true;
-            if (wasHeld && call.arrivedNanos <= sentNanos) {
-                call.relayHeldUntilNanos = cluster.now();
-            }
-        }
     }
 
     /** The core admits a stream. */
@@ -149,16 +128,12 @@ public final class ProcessOracle {
             }
         }
         call.metFullDisk = cluster.faults().diskFullNanos() >= call.arrivedNanos;
-        call.metBlockedRelay = call.arrivedNanos <= relayBlockedUntilNanos && !call.onlyReads();
-        oracles.shareLimits(call);
         open.remove(call);
         admission.ended(call);
         leaks.ended(call, reserved);
         admission.checkOverloadAtStartup(call, () -> Stream.concat(open.stream(), arrived.stream()));
         changed.add(call);
-        if (!call.call.relayed()) {
-            localIndex = Math.max(localIndex, oracles.ended(call));
-        }
+        localIndex = Math.max(localIndex, oracles.ended(call));
     }
 
     /** The query of a call is known to run if the database has one for each open call, and none was abandoned. */

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
@@ -9,23 +8,17 @@ import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.kv.mvcc.StoreView;
 import dev.seaworthy.sim.event.Sentence;
-import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
  * Checks the limits that a leader has to enforce itself, because the member that took a call may know less. Stateless.
  */
 public record ProposalOracle(ClusterFacts cluster, CommittedLog log) {
-    private static final byte[] ENABLE_LEASES = KvCodec.encode(new LeaseCommand.Enable());
-    private static final byte[] ENABLE_LARGE_TRANSACTIONS = KvCodec.encodeEnableLargeTransactions();
 
     /** A server whose store has this state passes a command to its replica. */
     public void proposed(int node, byte[] command, StoreView store) {
         if (cluster.leaderKnownTo(node) != node) {
             report("NOT_LEADER", node, "a command, although it does not lead");
-        } else if (Arrays.equals(command, ENABLE_LARGE_TRANSACTIONS)
-                || Arrays.equals(command, ENABLE_LEASES) && !store.auth().hasEverChanged() && !store.hasLeases()) {
-            checkReleases(node);
         } else if (store.footprint() > cluster.spec().limits().storeBytesMax() && addsData(command)) {
             report("QUOTA_EXCEEDED", node, "more data, although its store is full");
         }
@@ -43,19 +36,6 @@ public record ProposalOracle(ClusterFacts cluster, CommittedLog log) {
                 || command instanceof Transaction it
                         && Stream.concat(it.then().stream(), it.otherwise().stream())
                                 .anyMatch(ProposalOracle::mayPut);
-    }
-
-    /** A member without a recorded name may never have been started. */
-    private void checkReleases(int leader) {
-        for (Member member : cluster.replica(leader).core().configuration().members()) {
-            int node = (int) member.nodeId();
-            if (node != leader
-                    && node <= cluster.scenario().nodes()
-                    && !cluster.runsNewestRelease(node)
-                    && CauseOracle.hasRun(log.at(cluster.appliedIndex(leader)), node)) {
-                report("FEATURE_TOO_EARLY", leader, "a feature that the release of n" + node + " lacks");
-            }
-        }
     }
 
     private void report(String code, int node, String what) {

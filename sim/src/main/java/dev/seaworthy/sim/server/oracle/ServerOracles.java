@@ -7,7 +7,6 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.mvcc.StoreView;
-import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
@@ -53,7 +52,6 @@ public final class ServerOracles {
     private final ShutdownOracle shutdowns;
     private final ProposalOracle proposals;
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
-    private long relayLimitNanos = -1;
 
     /** Creates the oracles of a run whose machines have not started yet. */
     public ServerOracles(ClusterFacts cluster) {
@@ -219,7 +217,7 @@ public final class ServerOracles {
     public void checkProgress() {
         locks.checkQueues();
         handovers.checkWakeUps();
-        records.checkProgress(relayLimitNanos);
+        records.checkProgress();
         timers.checkProgress(log.latest().clusterNanos());
         versions.checkProgress();
         leases.checkExpiry(
@@ -252,17 +250,6 @@ public final class ServerOracles {
     void opened(CallRecord<?> call, Credentials.Verified caller) {
         authorization.opened(call, caller);
         shutdowns.opened(call);
-    }
-
-    /** A call that a member relays meets the limits of the leader, too. */
-    void shareLimits(CallRecord<?> ended) {
-        // The leader's clock may have jumped past the deadline of a call in a queue.
-        boolean expiredInQueue = ended.rejection() == Cause.TOO_MANY_REQUESTS && ended.hasTimedOut();
-        if (ended.call.relayed() && ended.outcome.cause() != null && (ended.metLimit || expiredInQueue)) {
-            relayLimitNanos = cluster.now();
-            locks.relayMetLimit(ended);
-        }
-        ended.metLimit |= relayLimitNanos >= ended.arrivedNanos && !ended.onlyReads();
     }
 
     /** Judges an outcome. Returns the index of the write that it acknowledges; 0 if there is none. */

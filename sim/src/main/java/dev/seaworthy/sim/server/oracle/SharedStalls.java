@@ -85,7 +85,6 @@ final class SharedStalls {
                 && sharedSinceNanos <= knownNanos
                 && cluster.isMember(node)
                 && isCalm()
-                && cluster.service().allRunNewestRelease()
                 && cluster.replica(node).core().configuration().members().stream()
                         .allMatch(it -> stalledSinceNanos.getOrDefault(it, Long.MAX_VALUE) <= knownNanos
                                 && cluster.service().runs(it)

@@ -40,11 +40,7 @@ final class ShutdownOracle {
         if (call.waitsForOthers() && hadBegun(call.node, call.arrivedNanos) && call.rejection() != Cause.STOPPED) {
             call.report(SHUTDOWN, "NOT_REJECTED", "could last indefinitely, but was not rejected for the shutdown");
         }
-        // The outcome of a relayed write has no index.
-        boolean forwarded = call.request() instanceof KvRequest.Write
-                && call.done() != null
-                && call.done().index() != 0
-                && !call.atLeader;
+        boolean forwarded = call.request() instanceof KvRequest.Write && call.done() != null && !call.atLeader;
         if (forwarded && call.leader == cluster.leaderKnownTo(call.node) && hadBegun(call.leader, call.arrivedNanos)) {
             call.report(SHUTDOWN, "FORWARDED_WRITE_TAKEN", "was executed by a leader that shuts down");
         }

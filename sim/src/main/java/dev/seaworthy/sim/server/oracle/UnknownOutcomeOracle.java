@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
@@ -32,8 +31,6 @@ record UnknownOutcomeOracle(ClusterFacts cluster, CommittedLog log) {
             return "its member stops, or is removed";
         } else if (!hasKeptItsLeader(call)) {
             return "its member has lost the leader";
-        } else if (call.wasOpenDuringRelay) {
-            return "a relayed write, or the read after it, may have failed";
         }
         boolean hasSteps = call.request() instanceof LockRequest.Acquire
                 || call.request() instanceof MemberRequest.Change
@@ -46,13 +43,11 @@ record UnknownOutcomeOracle(ClusterFacts cluster, CommittedLog log) {
         return cluster.replica(call.node).core().term() == call.term && leader != 0 && cluster.leads(leader, call.term);
     }
 
-    /** The first attempt to delete its entry meets backpressure, or a change of root. The entry is then still there. */
+    /** The first attempt to delete its entry meets backpressure. The entry is then still there. */
     private boolean failsToLeaveQueue(CallRecord<?> call) {
         return call.request() instanceof LockRequest.Acquire
                 && (cluster.logFullNanos() >= call.arrivedNanos
                         || log.after(call.appliedIndex).stream()
-                                .anyMatch(it -> it.refusal() != null && LockOracle.isDeletion(it.command())
-                                        || it.command() instanceof AuthCommand
-                                                && !cluster.spec().relayNodes().isEmpty()));
+                                .anyMatch(it -> it.refusal() != null && LockOracle.isDeletion(it.command())));
     }
 }

@@ -86,9 +86,7 @@ public final class VersionOracle {
 
     void checkProgress() {
         ServiceModel service = cluster.service();
-        // An older release of the engine announces no version.
-        String excuse =
-                service.allServe(cluster.now()) && service.allRunNewestRelease() ? null : "a member has a fault";
+        String excuse = service.allServe(cluster.now()) ? null : "a member has a fault";
         if (isUpgradeDue()) {
             service.pending(Obligation.UPGRADE, version(), excuse, 0, "the cluster stays at version ", version());
         } else if (versionAt.size() > 1) {

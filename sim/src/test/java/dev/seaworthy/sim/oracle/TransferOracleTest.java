@@ -4,20 +4,16 @@ import static dev.seaworthy.sim.oracle.ScriptedRun.entry;
 import static dev.seaworthy.sim.oracle.ScriptedRun.member;
 import static dev.seaworthy.sim.oracle.ScriptedRun.members;
 
-import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.Chunk;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.host.Restored;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TransferAndCapabilityOraclesTest {
+class TransferOracleTest {
     /** n1 leads n2 and n3, which have committed three entries; n4 is spare. */
     private final ScriptedRun run = ScriptedRun.withConfiguration(4, 3, 3);
 
@@ -99,74 +95,5 @@ class TransferAndCapabilityOraclesTest {
         five.follow(2, 2).truncate(2, 4).append(2, 4, 2);
         five.decide(1, new Message.TimeoutNow(member(1), member(2), 1, new EntryId(1, 4)));
         five.assertLegal();
-    }
-
-    /** The node runs a release with only these capabilities. */
-    private void downgrade(int node, int capabilities) {
-        HardState state = new HardState(1, member(1), 0, false);
-        run.crash(node).disks.removeFrom(node, 4);
-        run.start(
-                node,
-                new Restored(
-                        run.configuration,
-                        state,
-                        null,
-                        List.of(entry(1, 1, run.configuration), entry(2, 1), entry(3, 1))),
-                capabilities);
-    }
-
-    @Test
-    void messagesTheReceiverUnderstandsAreLegal() {
-        run.send(1, new Message.InstallSnapshot(member(1), member(2), 1, run.snapshot(3, 1), 0, Chunk.NONE));
-        run.send(2, new Message.ReadIndex(member(2), member(1), 1, 1, 1));
-        run.send(1, new Message.TimeoutNow(member(1), member(2), 1, new EntryId(1, 3)));
-        run.assertLegal();
-    }
-
-    @Test
-    void snapshotForAnOlderReleaseIsReported() {
-        downgrade(2, Capabilities.ALL & ~Capabilities.SNAPSHOT);
-        run.send(1, new Message.InstallSnapshot(member(1), member(2), 1, run.snapshot(3, 1), 0, Chunk.NONE));
-        run.assertBroken("Capability", "n1 sends a InstallSnapshot to n2, whose release does not understand it");
-    }
-
-    @Test
-    void readIndexForAnOlderReleaseIsReported() {
-        downgrade(3, Capabilities.NONE);
-        run.send(2, new Message.ReadIndex(member(2), member(3), 1, 1, 1));
-        run.assertBroken("Capability", "n2 sends a ReadIndex to n3, whose release does not understand it");
-    }
-
-    @Test
-    void timeoutNowForAnOlderReleaseIsReported() {
-        downgrade(3, Capabilities.ALL & ~Capabilities.TRANSFER);
-        run.send(1, new Message.TimeoutNow(member(1), member(3), 1, new EntryId(1, 3)));
-        run.assertBroken("Capability", "n1 sends a TimeoutNow to n3");
-    }
-
-    @Test
-    void featuresThatTheOwnReleaseLacksMustNotBeUsed() {
-        downgrade(2, Capabilities.NONE);
-        run.send(2, new Message.ReadIndex(member(2), member(1), 1, 1, 1));
-        run.assertBroken("Capability", "n2 sends a ReadIndex to n1, which its own release does not have");
-    }
-
-    @Test
-    void memberThatWasNeverHeardFromBlocksNoChange() {
-        downgrade(3, Capabilities.NONE);
-        Configuration learner = run.configuration.withLearner(member(4));
-        run.oracles.membershipAsked(1, new MembershipChange(1, learner));
-        run.append(1, entry(4, 1, learner));
-        run.assertLegal();
-    }
-
-    @Test
-    void learnersAreNotMadeWhileAMemberDoesNotKnowThem() {
-        downgrade(3, Capabilities.ALL & ~Capabilities.MEMBERSHIP);
-        run.hear(3, 1, 1, 3);
-        Configuration learner = run.configuration.withLearner(member(4));
-        run.oracles.membershipAsked(1, new MembershipChange(1, learner));
-        run.append(1, entry(4, 1, learner));
-        run.assertBroken("Capability", "which the release of n3 does not understand");
     }
 }
