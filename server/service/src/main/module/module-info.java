@@ -40,7 +40,6 @@ open module dev.seaworthy.service {
     exports dev.seaworthy.service.ops;
     exports dev.seaworthy.service.protocol;
     exports dev.seaworthy.service.range;
-    exports dev.seaworthy.service.relay;
     exports dev.seaworthy.service.repair;
     exports dev.seaworthy.service.watch;
 }

@@ -10,7 +10,6 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.digest.DigestSource;
 import dev.seaworthy.engine.group.BackgroundRestore;
-import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -211,8 +210,7 @@ public final class RaftNode implements AutoCloseable {
                 disk.takeRestored(),
                 wanted.service == null
                         ? DigestChecker.addTo(
-                                List.of(FeatureNegotiator.withApplicationBits()),
-                                DigestChecker.of(DigestSource.of(stateMachine), wanted.digests))
+                                List.of(), DigestChecker.of(DigestSource.of(stateMachine), wanted.digests))
                         : channel.service().extensions());
         channel.attach(inbox, runtime.callbacks());
         links.onConfiguration(replica.core().configuration());

@@ -302,8 +302,7 @@ public final class RaftNodeBuilder {
 
     /**
      * What the state machine supports in addition, as bits 5 to 15, which the engine leaves to it. A leader finds them
-     * in the status of the members that have announced them. Release 0.4.0 always sets bits 12 and 15, so the status
-     * omits both for a member of that or an earlier release that has both.
+     * in the status of the members that have announced them.
      *
      * @throws IllegalArgumentException if a bit is among {@link Capabilities#ALL}
      */
@@ -317,8 +316,7 @@ public final class RaftNodeBuilder {
 
     /**
      * What other members must have {@linkplain #announcing announced} to apply this node's log; nothing by default. The
-     * node exchanges no message with those that lack some of it, so that they fall behind instead of diverging. A
-     * member of release 0.4.0 always seems to have bits 12 and 15.
+     * node exchanges no message with those that lack some of it, so that they fall behind instead of diverging.
      *
      * @param capabilities may give more as commands are applied; called for every message, and must not block
      */
@@ -422,8 +420,7 @@ public final class RaftNodeBuilder {
 
     int capabilities() {
         int ofEngine = leaseClock == null ? Capabilities.ALL & ~Capabilities.LEASE : Capabilities.ALL;
-        int ofServer =
-                service == null ? Capabilities.NONE : Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES;
+        int ofServer = service == null ? Capabilities.NONE : Capabilities.SERVED_REPLICA;
         return ofEngine | ofServer | ofStateMachine;
     }
 }

@@ -24,7 +24,7 @@ class ApplicationCapabilitiesTest {
                 .with(it -> it.announcing(bits).requiring(() -> bits))
                 .startAll(2)) {
             int seen = Capabilities.NONE;
-            while (!Capabilities.have(seen, bits | Capabilities.TRANSFER)) {
+            while (!Capabilities.have(seen, bits) || seen == Capabilities.NONE) {
                 cluster.add(1);
                 seen = cluster.node(cluster.leader()).status().get().replica().peers().stream()
                         .mapToInt(PeerStatus::capabilities)

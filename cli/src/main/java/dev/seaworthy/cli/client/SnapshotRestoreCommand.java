@@ -172,7 +172,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
             return report.attempt(() -> restoreGroups(report, progress));
         } else if (Files.isDirectory(file) && BackupFiles.isAt(file)) {
             throw new BadInputException(file + " is a backup of groups: start the hosts, and give only --endpoints,"
-                    + " --hosts, --lost and --replace. To restore a typed service to members, name the file of"
+                    + " --hosts and --replace. To restore a typed service to members, name the file of"
                     + " its group");
         }
         return report.attempt(() -> {

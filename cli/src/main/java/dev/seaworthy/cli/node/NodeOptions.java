@@ -153,14 +153,9 @@ final class NodeOptions {
                     + "the members listen, as with a tunnel.")
     private AddressMap peerRoutes = AddressMap.NONE;
 
-    @Option(
-            names = "--client-routes",
-            paramLabel = "1=HOST:PORT,...",
-            converter = AddressMap.Converter.class,
-            description = "The addresses at which to reach the client ports of other members, if they differ "
-                    + "from those at which the members listen. Used only while a member of release 0.2.0 or "
-                    + "earlier leads.")
-    private AddressMap clientRoutes = AddressMap.NONE;
+    /** Has no effect. The configuration files of release 0.6.0 may name it. */
+    @Option(names = "--client-routes", hidden = true)
+    String clientRoutes;
 
     @Option(
             names = "--snapshot-entries",
@@ -299,7 +294,6 @@ final class NodeOptions {
         try {
             return new ServiceTuning(
                     peerRoutes.byNode(),
-                    clientRoutes.byNode(),
                     snapshotEntries == null
                             ? ServiceTuning.SNAPSHOT_ENTRIES
                             : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),

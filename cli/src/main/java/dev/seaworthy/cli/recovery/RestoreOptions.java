@@ -14,7 +14,6 @@ import dev.seaworthy.typed.runtime.Regrouping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,13 +39,9 @@ public final class RestoreOptions {
             description = "Also restore groups that exist. Their present data is deleted on all hosts.")
     private boolean replace;
 
-    @Option(
-            names = "--lost",
-            paramLabel = "1,2",
-            split = ",",
-            description =
-                    "For backups of groups: hosts that are down, and are lost or will not start with release 0.3.0.")
-    private List<Long> lost = new ArrayList<>();
+    /** Has no effect. The manual of release 0.6.0 has asked for it. */
+    @Option(names = "--lost", hidden = true)
+    String lost;
 
     @Option(names = "--accept-damaged-database", description = Consent.DAMAGED_DATABASE)
     private boolean acceptDamagedDatabase;
@@ -84,8 +79,7 @@ public final class RestoreOptions {
                 || acceptGaps
                 || replace
                 || acceptDamagedDatabase
-                || acceptStoreLoss
-                || !lost.isEmpty();
+                || acceptStoreLoss;
     }
 
     /** Checks a backup, and returns the files to restore. See {@link GroupUpload}. */
@@ -143,7 +137,7 @@ public final class RestoreOptions {
     }
 
     private GroupRestore restore() {
-        return new GroupRestore(groupId, hostIds, replace, lost);
+        return new GroupRestore(groupId, hostIds, replace);
     }
 
     /** Returns the exit code. */

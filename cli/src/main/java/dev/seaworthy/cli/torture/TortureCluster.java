@@ -132,8 +132,6 @@ final class TortureCluster implements FaultTargets, SpareNode, AutoCloseable {
                 return List.of(
                         "--peer-routes",
                         new AddressMap(network.peerRoutes(machineOf(node))).toString(),
-                        "--client-routes",
-                        new AddressMap(network.clientRoutes(machineOf(node))).toString(),
                         "--snapshot-entries",
                         Integer.toString(SNAPSHOT_ENTRIES),
                         "--election-timeout-millis",

@@ -23,7 +23,6 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
-import dev.seaworthy.service.relay.KvMessages;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -127,7 +126,7 @@ class EtcdComparisonTest {
             } else if (requests.query() instanceof KvOperation read) {
                 compare(read);
             }
-            RangeRequest all = KvMessages.request(Range.of(KeyRange.all())).getRequestRange();
+            RangeRequest all = EtcdRequests.request(Range.of(KeyRange.all())).getRequestRange();
             compare(KVGrpc.getRangeMethod(), all);
             revision = etcd.callIdempotent(KVGrpc.getRangeMethod(), all)
                     .getHeader()
@@ -135,7 +134,7 @@ class EtcdComparisonTest {
         }
 
         private void compare(KvOperation operation) {
-            RequestOp request = KvMessages.request(operation);
+            RequestOp request = EtcdRequests.request(operation);
             switch (request.getRequestCase()) {
                 case REQUEST_PUT -> compare(KVGrpc.getPutMethod(), request.getRequestPut());
                 case REQUEST_DELETE_RANGE -> compare(KVGrpc.getDeleteRangeMethod(), request.getRequestDeleteRange());

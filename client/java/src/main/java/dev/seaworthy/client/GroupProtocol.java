@@ -51,7 +51,7 @@ record GroupProtocol(long groupId) implements MemberProtocol {
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
         return FINAL.contains(status.getCode())
                 ? new MemberReply.Refused(address + ": " + status.getDescription())
-                : StatusTable.classifiedReplyTo(call, address, status, notExecuted);
+                : StatusTable.replyTo(call, address, status, notExecuted);
     }
 
     @Override
@@ -70,9 +70,6 @@ record GroupProtocol(long groupId) implements MemberProtocol {
     /** A subscription has no timeout, so it would wait forever for a group that does not exist. */
     @Override
     public MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
-        if (call instanceof StoreCall.AwaitEvents && status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return new MemberReply.Refused(address + " runs a release without events of groups: upgrade it");
-        }
         return call instanceof StoreCall.AwaitEvents || !(call instanceof StoreCall)
                 ? replyTo(call, address, status, notExecuted)
                 : StatusTable.replyTo(call, address, status, notExecuted);

@@ -3,7 +3,6 @@ package dev.seaworthy.client;
 import dev.seaworthy.retry.FailureKind;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
-import dev.seaworthy.retry.StoreCall;
 import io.grpc.Status;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.util.Objects;
@@ -33,16 +32,6 @@ final class StatusTable {
 
     /** @param notExecuted whether the attempt was certainly not executed */
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
-        boolean isNewCall = call instanceof StoreCall.AwaitEvents
-                || call instanceof MemberCall.Execute execute && execute.version() > 1;
-        if (isNewCall && status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return new MemberReply.Refused(address + " runs a release without events and versions: upgrade it");
-        }
-        return classifiedReplyTo(call, address, status, notExecuted);
-    }
-
-    /** The same for a service that has had all its methods in every release. */
-    static MemberReply classifiedReplyTo(MemberCall call, String address, Status status, boolean notExecuted) {
         return classify(status).replyTo(call, notExecuted, address + ": " + describe(status));
     }
 

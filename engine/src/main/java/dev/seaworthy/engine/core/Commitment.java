@@ -59,9 +59,6 @@ final class Commitment {
         if (leader == null) {
             return new Admission(0, Reason.NO_LEADER);
         }
-        if (!state.bothHave(leader, Capabilities.READ_INDEX)) {
-            return new Admission(0, Reason.NOT_LEADER);
-        }
         return new Admission(state.askedReads.accept(deadlineNanos() + state.backoff.forwardingNanos()), null);
     }
 

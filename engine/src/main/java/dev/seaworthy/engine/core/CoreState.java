@@ -139,10 +139,9 @@ final class CoreState {
         }
     }
 
-    /** Whether the other replica is known not to support everything in {@code wanted}. */
-    boolean isKnownToLack(Member other, int wanted) {
-        Integer known = capabilities.get(other);
-        return known != null && !Capabilities.have(known, wanted);
+    /** Whether a message of the other replica has arrived since this one has started. */
+    boolean hasHeardFrom(Member other) {
+        return capabilities.containsKey(other);
     }
 
     /** Whether this replica and the other one are both known to use everything in {@code wanted}. */

@@ -36,9 +36,8 @@ final class Elections {
      * election.
      */
     boolean asksForVote(Message message) {
-        boolean knowsTransfers = Capabilities.have(state.options.capabilities(), Capabilities.TRANSFER);
         return message instanceof Message.PreVote
-                || message instanceof Message.RequestVote request && !(request.transfer() && knowsTransfers);
+                || message instanceof Message.RequestVote request && !request.transfer();
     }
 
     void onTimer() {

@@ -243,7 +243,7 @@ final class LeadershipPolicy {
         return state.configuration().voters().contains(peer.member())
                 && peer.fitness(nowNanos) != Fitness.UNFIT
                 && !state.fullFollowers.contains(peer.member())
-                && state.bothHave(peer.member(), Capabilities.TRANSFER);
+                && state.hasHeardFrom(peer.member());
     }
 
     private boolean isCaughtUp(Progress peer) {

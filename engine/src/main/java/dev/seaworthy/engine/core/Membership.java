@@ -81,10 +81,6 @@ final class Membership {
             // Its next reply shows whether it was rolled back, and the change can wait for that.
             return Reason.VOTERS_MISSING;
         }
-        if (needsNewRelease(change) && someoneLacksIt()) {
-            state.probes.hit(ReplicaProbe.CHANGE_NEEDS_UPGRADE);
-            return Reason.CAPABILITY_MISSING;
-        }
         boolean sameVoters =
                 change.target().voters().equals(state.configuration().voters());
         return sameVoters || couldElect(leader, change.target(), rollCall) ? null : Reason.VOTERS_MISSING;
@@ -116,24 +112,6 @@ final class Membership {
 
     private boolean isResponsive(Progress peer) {
         return state.nowNanos - peer.contactNanos() < state.limits().electionTimeoutMaxNanos();
-    }
-
-    /**
-     * Whether the change needs {@link Capabilities#MEMBERSHIP}. Every release understands adding or removing a single
-     * voter, and every current member understands the current learners, so a member of an old release can still be
-     * removed.
-     */
-    private boolean needsNewRelease(MembershipChange change) {
-        Configuration first = ConfigurationChange.firstStep(state.configuration(), change.target());
-        return first.isJoint() || !state.configuration().learners().containsAll(first.learners());
-    }
-
-    private boolean someoneLacksIt() {
-        boolean lacking = !Capabilities.have(state.options.capabilities(), Capabilities.MEMBERSHIP);
-        for (Member member : state.configuration().members()) {
-            lacking |= state.isKnownToLack(member, Capabilities.MEMBERSHIP);
-        }
-        return lacking;
     }
 
     /**

@@ -367,6 +367,11 @@ public final class RaftCore {
         return state.bothHave(other, wanted);
     }
 
+    /** Whether a message of another replica has arrived since this one has started. */
+    public boolean hasHeardFrom(Member other) {
+        return state.hasHeardFrom(other);
+    }
+
     /** The last index known to be committed. */
     public long commitIndex() {
         return state.commitIndex;

@@ -73,8 +73,6 @@ public enum Reason {
     NOT_CAUGHT_UP("a new voter must first be a learner that keeps up with the log"),
     /** A majority of the new voters could not elect a leader now. */
     VOTERS_MISSING("too few voters of the new configuration could elect a leader now"),
-    /** A member runs an older release that does not support the request. Upgrade it first. */
-    CAPABILITY_MISSING("a member runs an older release that does not support this"),
     /** Backpressure: too many bytes are waiting for a quorum. Wait and retry. */
     TOO_MANY_UNCOMMITTED_BYTES("too many uncommitted bytes are waiting for a quorum"),
     /** The command is larger than {@link Limits#entryBytesMax}. A retry would be refused, too. */

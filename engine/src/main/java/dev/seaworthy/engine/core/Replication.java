@@ -117,7 +117,6 @@ final class Replication {
     long withholdEntries(Member learner) {
         if (!(state.role instanceof Leader leader)
                 || !state.configuration().learners().contains(learner)
-                || !state.bothHave(learner, Capabilities.SNAPSHOT)
                 || state.entryRefusal() != null
                 || leader.transfer() != null) {
             return 0;

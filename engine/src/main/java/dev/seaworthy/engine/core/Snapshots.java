@@ -45,9 +45,9 @@ final class Snapshots {
         }
     }
 
-    /** Starts sending a snapshot to a member that needs compacted entries, if the member supports that. */
+    /** Starts sending a snapshot to a member that needs compacted entries, unless the member has never answered. */
     void begin(Progress peer) {
-        if (state.bothHave(peer.member(), Capabilities.SNAPSHOT)) {
+        if (state.hasHeardFrom(peer.member())) {
             peer.beginSnapshot(state.snapshot);
         }
     }

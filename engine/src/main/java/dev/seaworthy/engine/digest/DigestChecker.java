@@ -133,9 +133,7 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
         if (judge == null || host.isLoading()) {
             return false;
         }
-        return source.version() == 0
-                || !host.acceptsNewMessages(learner) && waitedNanos >= options.intervalNanos()
-                || judge.confirms(learner, host.core().configurationIndex(), waitedNanos);
+        return source.version() == 0 || judge.confirms(learner, host.core().configurationIndex(), waitedNanos);
     }
 
     @Override
@@ -192,7 +190,7 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
         reportedIndex = host.replica().appliedIndex();
         reportedNanos = host.now();
         if (judge == null) {
-            if (host.acceptsNewMessages(leader)) {
+            if (host.core().hasHeardFrom(leader)) {
                 report().ifPresent(it -> host.send(leader, ExtensionMessage.DIGEST_REPORT, it));
             }
         } else if (!judgeAll() && !findings.isEmpty()) {
@@ -259,7 +257,7 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
     }
 
     private void sendVerdict(Member to) {
-        if (!to.equals(leader) && host.acceptsNewMessages(to)) {
+        if (!to.equals(leader) && host.core().hasHeardFrom(to)) {
             host.send(to, ExtensionMessage.DIGEST_VERDICT, judge.verdictFor(to));
         }
     }

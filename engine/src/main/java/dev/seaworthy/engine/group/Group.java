@@ -425,10 +425,7 @@ final class Group implements Transport {
             limits = limits.withTrailingEntries(length.entries());
             internal = internal.withTrailingBytesMax(length.bytes());
         }
-        int capabilities = Capabilities.ALL
-                | Capabilities.FULL_DISK_NOTICES
-                | Capabilities.LATENCY_PROBES
-                | application.capabilities();
+        int capabilities = Capabilities.ALL | Capabilities.SERVED_REPLICA | application.capabilities();
         CoreOptions core = new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, internal);
         // This also sizes the batches in which the log is replayed, which all groups do at once after a restart.
         long share = host.options.memoryPartBytes() / host.groups.all().size();

@@ -261,7 +261,6 @@ public final class GroupHost {
         host.peers.onOwnBootSeen(bundle.receiverBoot());
         PeerProcess sender = host.peers.senderOf(frame);
         if (sender != null) {
-            sender.capabilities = ServiceFrame.capabilitiesOf(bytes);
             boolean current = host.peers.onBundle(sender, bundle);
             // A fenced host still counts as up, so that it is notified of its removal.
             if (!catalog.isFenced(sender.host)) {

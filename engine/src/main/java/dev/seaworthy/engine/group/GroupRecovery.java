@@ -4,7 +4,6 @@ import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
@@ -15,7 +14,6 @@ import dev.seaworthy.engine.host.SnapshotView;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -205,30 +203,6 @@ public final class GroupRecovery {
         } else {
             host.fences.lift(GroupCatalog.GROUP_ID, then);
         }
-    }
-
-    /**
-     * Why {@link #replaceReplicas} may halt one of these hosts, and the remedy; empty if all have announced that they
-     * can apply it.
-     *
-     * @param exemptNodeIds hosts that do not count while they are down, so that lost ones cannot block a restore
-     */
-    public Optional<String> whyRestoreMayHalt(List<Member> hosts, List<Long> exemptNodeIds) {
-        for (Member other : hosts) {
-            boolean isUp = host.peers.isHostUp(other);
-            OptionalInt announced = host.peers.capabilitiesOf(other);
-            if (other.equals(host.self)
-                    || Capabilities.have(announced.orElse(Capabilities.NONE), Capabilities.GROUP_RESTORES)
-                    || !isUp && exemptNodeIds.contains(other.nodeId())) {
-                continue;
-            }
-            String reason = announced.isPresent()
-                    ? " runs release 0.3.0, which halts when a group is restored: upgrade it"
-                    : " is down, and may run release 0.3.0, which halts when a group is restored: start it";
-            String otherwise = ". If it is lost, or will be upgraded before it starts, add it to --lost";
-            return Optional.of("host " + other.nodeId() + reason + (isUp ? "" : otherwise));
-        }
-        return Optional.empty();
     }
 
     /**

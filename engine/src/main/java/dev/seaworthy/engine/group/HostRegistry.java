@@ -4,7 +4,6 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.HostCommand;
 import dev.seaworthy.engine.catalog.HostRecord;
 import dev.seaworthy.engine.catalog.HostTable;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.placement.Planner;
@@ -13,16 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Keeps this host's record in the catalog current, and says what the catalog knows about all hosts. Not part of the
  * supported API.
- *
- * <p>Release 0.5.0 halts at a {@link HostCommand}. The first one therefore waits until every host has announced that it
- * knows them, and until someone wants it: an upgrade alone can be rolled back.
  */
 @ApiStatus.Internal
 public final class HostRegistry {
@@ -56,10 +51,6 @@ public final class HostRegistry {
     /** Null unless this host is to be registered. */
     private HostRecord own;
 
-    /** A host that is being added, until its address is submitted. */
-    private HostRecord introduced;
-
-    private boolean initiates;
     private boolean isSubmitting;
     private long reportedVersion;
     private Configuration reportedHosts;
@@ -73,12 +64,10 @@ public final class HostRegistry {
     /**
      * Lets this host register.
      *
-     * @param mayBeFirst whether it does so although no other host has
      * @param changes gets the records of the cluster's hosts whenever they may have changed
      */
-    public void describe(HostRecord record, boolean mayBeFirst, Consumer<List<HostRecord>> changes) {
+    public void describe(HostRecord record, Consumer<List<HostRecord>> changes) {
         own = record;
-        initiates = mayBeFirst;
         listener = changes;
     }
 
@@ -102,11 +91,7 @@ public final class HostRegistry {
                     .filter(Objects::nonNull)
                     .toList());
         }
-        submitIntroduction();
-        if (!isSubmitting
-                && !own.equals(table.recordOf(host.self))
-                && members().contains(host.self)
-                && (table.version() > 0 || initiates && whyUnsupported().isEmpty())) {
+        if (!isSubmitting && !own.equals(table.recordOf(host.self)) && members().contains(host.self)) {
             isSubmitting = true;
             client.submit(new HostCommand.Register(own), outcome -> isSubmitting = false);
         }
@@ -116,30 +101,12 @@ public final class HostRegistry {
         return host.groups.get(GroupCatalog.GROUP_ID).core().configuration();
     }
 
-    /** Why no {@link HostCommand} may be submitted, with the remedy; empty if one may. */
-    private Optional<String> whyUnsupported() {
-        for (Member other :
-                catalog.hosts().version() > 0 ? List.<Member>of() : members().members()) {
-            // One that is down may be being rolled back.
-            OptionalInt announced = isUp(other) ? host.peers.capabilitiesOf(other) : OptionalInt.empty();
-            if (!other.equals(host.self) && !Capabilities.have(announced.orElse(0), Capabilities.HOST_TABLE)) {
-                return Optional.of("host " + other.nodeId()
-                        + (announced.isPresent()
-                                ? " runs a release before 0.6.0: upgrade it"
-                                : " is down, and may run a release before 0.6.0: start it, or remove it"));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Why the zones of the hosts that run are not known yet; empty if they are. Makes the hosts register. */
+    /** Why the zones of the hosts that run are not known yet; empty if they are. */
     public Optional<String> requireRecords() {
-        initiates |= whyUnsupported().isEmpty();
-        return whyUnsupported()
-                .or(() -> hosts().stream()
-                        .filter(it -> it.isReachable() && !it.isRegistered())
-                        .map(it -> "host " + it.member().nodeId() + " has not registered its zone yet: try again")
-                        .findFirst());
+        return hosts().stream()
+                .filter(it -> it.isReachable() && !it.isRegistered())
+                .map(it -> "host " + it.member().nodeId() + " has not registered its zone yet: try again")
+                .findFirst();
     }
 
     /** Whether the cluster has records, or is about to have zones. */
@@ -149,18 +116,8 @@ public final class HostRegistry {
 
     /** Stores the address of a host that is being added, so that any leader of the catalog can reach it. */
     public void introduce(Member added, String peerAddress) {
-        introduced = own == null ? null : new HostRecord(added, peerAddress, "", "");
-        submitIntroduction();
-    }
-
-    /** It may be the first command, so the new host must have announced that it knows them. */
-    private void submitIntroduction() {
-        if (introduced != null
-                && (catalog.hosts().version() > 0
-                        || members().contains(introduced.host())
-                                && whyUnsupported().isEmpty())) {
-            client.submit(new HostCommand.Register(introduced), outcome -> {});
-            introduced = null;
+        if (own != null) {
+            client.submit(new HostCommand.Register(new HostRecord(added, peerAddress, "", "")), outcome -> {});
         }
     }
 
@@ -173,9 +130,7 @@ public final class HostRegistry {
     public void forward(Bundle.Applicant applicant) {
         long leaderId = host.groups.get(GroupCatalog.GROUP_ID).leaderId();
         for (PeerProcess peer : host.peers.all()) {
-            if (own != null
-                    && peer.nodeId() == leaderId
-                    && Capabilities.have(peer.capabilities, Capabilities.HOST_TABLE)) {
+            if (own != null && peer.nodeId() == leaderId) {
                 peer.add(applicant);
             }
         }

@@ -29,9 +29,6 @@ final class PeerProcess {
     /** Whether its present silence has been excused once, because this host was paused. */
     boolean excused;
 
-    /** What its bundles announce; valid if there is a {@link #latest} one. */
-    int capabilities;
-
     /** How often this host has found it silent. */
     int suspicions;
 

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The other hosts: bundles what is sent to them, and detects when they fall silent, return or restart. */
@@ -73,14 +72,6 @@ final class Peers {
     /** Whether a host is up, and has announced that its disk is sound and that it is not about to stop. */
     boolean acceptsLeaders(Member other) {
         return isHostUp(other) && peers.get(other.nodeId()).latest.acceptsLeaders();
-    }
-
-    /** What the last process of a host has announced; empty if this process has heard none. */
-    OptionalInt capabilitiesOf(Member other) {
-        PeerProcess peer = peers.get(other.nodeId());
-        return peer != null && peer.host.equals(other) && peer.latest != null
-                ? OptionalInt.of(peer.capabilities)
-                : OptionalInt.empty();
     }
 
     boolean isAnyUp() {
@@ -243,8 +234,7 @@ final class Peers {
     private ByteBuffer[] bundle(PeerProcess peer, List<Bundle.Item> items) {
         Bundle bundle = new Bundle(
                 peer.boot, ++sequence, peer.suspicions, host.announcedLeaders(), host.acceptsLeaders(), items);
-        return new ServiceFrame(host.self, peer.host, boot, bundle.encode())
-                .encode(Capabilities.GROUP_RESTORES | Capabilities.HOST_TABLE);
+        return new ServiceFrame(host.self, peer.host, boot, bundle.encode()).encode(Capabilities.HOST);
     }
 
     long nextDeadlineNanos() {

@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -23,7 +22,6 @@ final class Applier {
     private final ExternalState external;
     private final ApplyListener listener;
     private final SnapshotSchedule schedule;
-    private final boolean takesSnapshots;
     private long appliedIndex;
     private long steps;
     /** Index of the last entry of the newest snapshot, whether saved, being saved or restored. */
@@ -74,7 +72,6 @@ final class Applier {
         listener = ReplicaExtension.find(extensions, ApplyListener.class).orElse(ApplyListener.NONE);
         work = IncrementalWork.of(ports.stateMachine());
         schedule = new SnapshotSchedule(options);
-        takesSnapshots = Capabilities.have(options.core().capabilities(), Capabilities.SNAPSHOT);
         StateMachine stateMachine = ports.stateMachine();
         SnapshotMeta snapshot =
                 restored.start() == null ? null : restored.start().snapshot();
@@ -277,7 +274,7 @@ final class Applier {
      * @return the reason for a failure; null on success or if no snapshot is due
      */
     String captureIfDue(RaftCore core) {
-        if (takesSnapshots && saving == null && appliedTerm > 0 && isSnapshotDue()) {
+        if (saving == null && appliedTerm > 0 && isSnapshotDue()) {
             EntryId last = new EntryId(appliedTerm, appliedIndex);
             SnapshotView view;
             try {
@@ -320,7 +317,7 @@ final class Applier {
 
     /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */
     long wantSnapshot(boolean isDiskFull) {
-        wantedIndex = takesSnapshots && appliedTerm > 0 ? appliedIndex : snapshotIndex;
+        wantedIndex = appliedTerm > 0 ? appliedIndex : snapshotIndex;
         external.onSnapshotRequested(wantedIndex);
         if (isDiskFull && saving != null && wantedIndex > saving.index()) {
             // That save may wait for space that only a snapshot of the smaller, present state can free.

@@ -38,7 +38,7 @@ final class DurableHalts implements ReplicaExtension {
         if (host != null && !hasNotified && host.core().hardState().halt() == HaltCode.SPLIT_BRAIN) {
             hasNotified = true;
             host.core().configuration().members().stream()
-                    .filter(host::acceptsNewMessages)
+                    .filter(host.core()::hasHeardFrom)
                     .forEach(it -> host.send(it, ExtensionMessage.SPLIT_BRAIN_NOTICE, out -> {}));
         }
     }

@@ -57,7 +57,7 @@ final class ElectionProbes implements ReplicaExtension {
         for (Member member : core.configuration().members()) {
             if (member.equals(core.self())) {
                 onAnswer(member);
-            } else if (core.configuration().isVoter(member) && host.acceptsNewMessages(member)) {
+            } else if (core.configuration().isVoter(member) && host.core().hasHeardFrom(member)) {
                 host.send(member, ExtensionMessage.ELECTION_PROBE, out -> out.writeLong(probedNanos));
             }
         }

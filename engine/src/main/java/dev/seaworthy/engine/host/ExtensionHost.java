@@ -155,11 +155,6 @@ public final class ExtensionHost {
         return ports.transport().admitsChunk(to, bytes);
     }
 
-    /** Whether a member is known to ignore the messages that are newer than its release. */
-    public boolean acceptsNewMessages(Member member) {
-        return replica.features().bothHave(member, ProtocolFeature.NEW_MESSAGES);
-    }
-
     /** A random number that tells this replica from the earlier ones of its member. */
     public long processId() {
         return replica.seed();

@@ -11,8 +11,8 @@ import org.jetbrains.annotations.ApiStatus;
  * The types of messages between {@link ReplicaExtension}s. A type's position is its code, and the first byte of the
  * message.
  *
- * <p>Releases 0.3.0 and 0.4.0 count unknown codes as damaged frames. The types from {@link #LEVEL_REQUEST} on are
- * therefore sent as a {@link #VERSION_REPLY} whose round, 64 bits, is the negated code, which those releases ignore.
+ * <p>The types from {@link #LEVEL_REQUEST} on are sent as a {@link #VERSION_REPLY} whose round, 64 bits, is the negated
+ * code.
  */
 @ApiStatus.Internal
 public enum ExtensionMessage {

@@ -91,7 +91,7 @@ final class FitnessReporter implements ReplicaExtension {
             return;
         }
         nextReportNanos = NEVER;
-        if (core.role() == RoleName.FOLLOWER && core.leader() != null && host.acceptsNewMessages(core.leader())) {
+        if (core.role() == RoleName.FOLLOWER && core.leader() != null) {
             reported = fitness;
             reportedTerm = core.term();
             nextReportNanos =

@@ -58,7 +58,7 @@ final class FullDiskPolicy implements ReplicaExtension {
 
     /** To be called before the core learns of it, so that a restricted leader does not try to hand over. */
     void onDiskCondition(DiskCondition condition) {
-        full = condition == DiskCondition.FULL && host.replica().features().has(ProtocolFeature.FULL_DISK_NOTICES);
+        full = condition == DiskCondition.FULL;
         update();
     }
 
@@ -125,10 +125,7 @@ final class FullDiskPolicy implements ReplicaExtension {
     public void afterRun() {
         RaftCore core = host.core();
         boolean isDue = full != reportedFull || full && host.now() >= nextNoticeNanos;
-        if (isDue
-                && core.role() == RoleName.FOLLOWER
-                && core.leader() != null
-                && host.replica().features().bothHave(core.leader(), ProtocolFeature.FULL_DISK_NOTICES)) {
+        if (isDue && core.role() == RoleName.FOLLOWER && core.leader() != null) {
             reportedFull = full;
             // Less than a heartbeat, or jitter would skip every second one.
             nextNoticeNanos = host.now() + host.limits().heartbeatNanos() / 2;

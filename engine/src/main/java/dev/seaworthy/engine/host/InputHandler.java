@@ -74,8 +74,7 @@ final class InputHandler implements Input.Handler {
         }
         ports.observer().onReceived(message);
         effects.onMessage(message);
-        int capabilities = replica.features().onCapabilities(message.from(), frame.capabilities());
-        core.onMessage(replica.nowNanos(), message, capabilities);
+        core.onMessage(replica.nowNanos(), message, frame.capabilities());
         replica.carryOut();
         effects.onInputHandled();
         replica.fullDisks().update();

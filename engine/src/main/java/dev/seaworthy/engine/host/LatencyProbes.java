@@ -119,7 +119,7 @@ final class LatencyProbes implements ReplicaExtension {
         List<Member> voters = core.configuration().members().stream()
                 .filter(it -> !it.equals(core.self())
                         && core.configuration().isVoter(it)
-                        && host.replica().features().bothHave(it, ProtocolFeature.LATENCY_PROBES))
+                        && host.core().hasHeardFrom(it))
                 .toList();
         if (core.configuration().isQuorum(voters::contains)) {
             voters.forEach(voter -> askToMeasure(voter, voters));

@@ -74,7 +74,7 @@ public final class PreferredLeaderSearch implements ReplicaExtension {
                 .filter(peer -> peer.matchIndex() >= offeredCommitIndex)
                 .map(PeerStatus::member)
                 .filter(it -> host.core().configuration().voters().contains(it)
-                        && host.replica().features().bothHave(it, ProtocolFeature.LATENCY_PROBES))
+                        && host.core().hasHeardFrom(it))
                 .toList();
         candidates.keySet().retainAll(voters);
         candidates.values().removeIf(it -> it.lastOffer() < offer);

@@ -49,7 +49,6 @@ public final class Replica {
     private final List<ReplicaExtension> extensions;
     private final ExtensionHost host;
     private final FullDiskPolicy fullDisks;
-    private final FeatureNegotiator features;
     private final RollbackDetector rollbacks;
     private final StallTimeout stallTimeout = new StallTimeout();
     private final ConditionTracker conditions;
@@ -76,13 +75,11 @@ public final class Replica {
     /** The same with extensions, which are not part of the supported API. */
     public Replica(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         fullDisks = new FullDiskPolicy(ports.store(), List.copyOf(extensions));
-        features = FeatureNegotiator.among(extensions);
         rollbacks = new RollbackDetector(ports.observer());
         conditions = new ConditionTracker(ports.observer(), stallTimeout);
         SlowLeaderDetector slowLeaders = new SlowLeaderDetector();
-        // The negotiator is last, so that it sends the requests that the others cause in the same run.
         this.extensions = Stream.concat(
-                        extensions.stream().filter(it -> !it.equals(features)),
+                        extensions.stream(),
                         Stream.of(
                                 fullDisks,
                                 new LatencyProbes(slowLeaders::suspectsLeader),
@@ -93,7 +90,7 @@ public final class Replica {
                                 rollbacks,
                                 stallTimeout,
                                 conditions,
-                                features))
+                                new LevelResponder()))
                 .toList();
         stamper = ReplicaExtension.find(extensions, ProposalStamper.class).orElse(command -> Optional.empty());
         interceptor =
@@ -378,10 +375,6 @@ public final class Replica {
 
     long obsoleteIndex() {
         return host.obsoleteIndex;
-    }
-
-    FeatureNegotiator features() {
-        return features;
     }
 
     ConditionTracker conditions() {

@@ -100,7 +100,7 @@ final class RollbackDetector implements ReplicaExtension {
         }
         long index = known.indexIn(core.term());
         boolean lacksEntry = last != null && (last.index() < index || last.term() < termOrZero(index));
-        if ((incarnation < known.incarnation || lacksEntry) && host.acceptsNewMessages(member)) {
+        if ((incarnation < known.incarnation || lacksEntry) && host.core().hasHeardFrom(member)) {
             known.nextCheckNanos = host.now() + host.limits().heartbeatNanos() / 2;
             host.send(member, ExtensionMessage.ACKNOWLEDGMENT_CHECK, out -> {
                 out.writeLong(known.incarnation);

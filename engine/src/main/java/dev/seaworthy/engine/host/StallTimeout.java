@@ -78,7 +78,7 @@ final class StallTimeout implements ReplicaExtension {
             nextReportNanos = host.now() + host.limits().electionTimeoutMinNanos();
             adopt(measuredNanos);
             for (Member member : core.configuration().members()) {
-                if (!member.equals(core.self()) && host.acceptsNewMessages(member)) {
+                if (!member.equals(core.self()) && host.core().hasHeardFrom(member)) {
                     host.send(member, ExtensionMessage.COMMIT_LATENCY, out -> out.writeLong(measuredNanos));
                 }
             }

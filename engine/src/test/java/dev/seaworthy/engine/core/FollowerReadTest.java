@@ -118,12 +118,6 @@ class FollowerReadTest {
     }
 
     @Test
-    void aLeaderOfAnOlderReleaseIsNotAsked() {
-        TestWorld world = TestWorld.ledByNode1(3, "older 1");
-        assertEquals("2: refused reason=NOT_LEADER", world.told("read 2"));
-    }
-
-    @Test
     void followerWithoutAKnownLeaderRefusesReads() {
         assertEquals(Reason.NO_LEADER, CoreHarness.started(1, 3).read().refusal());
     }

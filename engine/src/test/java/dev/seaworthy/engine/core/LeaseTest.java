@@ -40,8 +40,8 @@ class LeaseTest {
     }
 
     @Test
-    void aVoterOfAnOlderReleaseRulesLeasesOut() {
-        TestWorld world = TestWorld.ledByNode1(3, "leases 100", "older 3").run("heartbeat 1", "settle 1 2 3");
+    void aVoterWithoutAClockBoundRulesLeasesOut() {
+        TestWorld world = TestWorld.ledByNode1(3, "leases 100", "unleased 3").run("heartbeat 1", "settle 1 2 3");
         assertFalse(world.core(1).holdsLease());
     }
 

@@ -59,12 +59,6 @@ final class StoryNode implements Effect.Handler {
         drain();
     }
 
-    /** The same disk with a newer release, after an orderly shutdown. The node has yet to be started. */
-    StoryNode upgraded(CoreOptions newer) {
-        disk.sync(disk.newest());
-        return new StoryNode(newer, disk, told, sent);
-    }
-
     void crash() {
         disk.crash();
         core = null;

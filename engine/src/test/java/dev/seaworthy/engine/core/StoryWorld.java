@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * network and the disks progress only when a command says so. After a command, its node flushes, as it would in a host.
  *
  * <pre>
- *   leases PPM | older NODE...        before the cluster: uses leases with this clock bound; nodes of an older release
+ *   leases PPM | unleased NODE...     before the cluster: uses leases with this clock bound, except on these nodes
  *   cluster COUNT                     nodes 1 to COUNT, all of them voters
  *   given NODE TERM TERM[:BYTES]...   the disk holds this current term and entries of these terms, the first of which
  *                                     is the initial configuration
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *   pass MS | campaign NODE | timer NODE
  *   propose NODE BYTES... | read NODE | transfer NODE TARGET (0: the best-placed voter)
  *   change NODE MEMBERS [expecting INDEX]    members as in traces: 1,2,3+4 or with disks 1,2/99
- *   persist NODE [oldest] | crash NODE | restart NODE | lose NODE INDEX | wipe NODE DISK | upgrade NODE
+ *   persist NODE [oldest] | crash NODE | restart NODE | lose NODE INDEX | wipe NODE DISK
  *   disk NODE CONDITION               the store reports this {@link DiskCondition}
  *   snapshot NODE BYTES               the host has saved a snapshot of everything committed
  *   received NODE sound|unsound       the host has verified a received snapshot
@@ -45,7 +45,7 @@ final class StoryWorld {
     private final List<Flight> network = new ArrayList<>();
     private final Map<String, Flight> held = new TreeMap<>();
     private final List<String> lines = new ArrayList<>();
-    private final List<Long> older = new ArrayList<>();
+    private final List<Long> unleased = new ArrayList<>();
     private ClockBound leaseClock;
     private long now = 1_000_000_000L;
     private boolean quiet;
@@ -62,7 +62,7 @@ final class StoryWorld {
     private void carryOut(String[] words) {
         switch (words[0]) {
             case "leases" -> leaseClock = new ClockBound((int) number(words, 1));
-            case "older" -> older.addAll(numbers(words));
+            case "unleased" -> unleased.addAll(numbers(words));
             case "cluster" -> cluster((int) number(words, 1));
             case "join" -> join(number(words, 1), number(words, 2));
             case "given" -> given(words);
@@ -72,7 +72,6 @@ final class StoryWorld {
             case "release" -> deliver(held.remove(words[1]));
             case "drop-all" -> network.clear();
             case "show" -> numbers(words).forEach(this::show);
-            case "upgrade" -> upgrade(number(words, 1));
             case "wipe" -> wipe(number(words, 1), number(words, 2));
             default -> carryOut(words, node(number(words, 1)));
         }
@@ -156,12 +155,6 @@ final class StoryWorld {
         add(new Member(nodeId, diskId), Configuration.NONE);
     }
 
-    private void upgrade(long nodeId) {
-        older.remove(nodeId);
-        nodes.put(nodeId, node(nodeId).upgraded(options(node(nodeId).options.self())));
-        startQuietly(node(nodeId));
-    }
-
     private void wipe(long nodeId, long diskId) {
         join(nodeId, diskId);
     }
@@ -177,8 +170,8 @@ final class StoryWorld {
     }
 
     private CoreOptions options(Member self) {
-        int capabilities = older.contains(self.nodeId()) ? Capabilities.NONE : Capabilities.ALL;
-        return new CoreOptions(self, LIMITS, self.nodeId(), 0, leaseClock, capabilities);
+        return new CoreOptions(
+                self, LIMITS, self.nodeId(), 0, unleased.contains(self.nodeId()) ? null : leaseClock, Capabilities.ALL);
     }
 
     private void startQuietly(StoryNode node) {

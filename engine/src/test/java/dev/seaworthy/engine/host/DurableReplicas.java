@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationRuntime;
 import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
@@ -65,7 +66,7 @@ final class DurableReplicas {
                     member.nodeId() + now,
                     2 * MEMBERS.indexOf(member),
                     null,
-                    ThreeReplicas.CURRENT | application.capabilities());
+                    Capabilities.ALL | application.capabilities());
             replica = new Replica(
                     new ReplicaOptions(core, 10, 1 << 20, 0),
                     new Ports(disk, disk.snapshots, this::send, application, this),

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three replicas, of which node 1 leads. The command "-" frees space. */
 class FullDiskPolicyTest {
-    private static final int CURRENT = Capabilities.ALL | Capabilities.FULL_DISK_NOTICES;
     private static final Configuration MEMBERS = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
 
     private record Node(Replica replica, MemoryDisk disk, Ledger ledger) {}
@@ -44,7 +43,7 @@ class FullDiskPolicyTest {
     @ParameterizedTest
     @ValueSource(strings = {"123", "23", "12"})
     void quorumOfFullDisksTakesOnlyWhatFreesSpace(String fullNodes) {
-        start(CURRENT);
+        start();
         setDisks(fullNodes, DiskCondition.FULL);
         run(2000);
 
@@ -59,7 +58,7 @@ class FullDiskPolicyTest {
 
     @Test
     void entryFromBeforeTheNoticesDoesNotBlockTheLog() {
-        start(CURRENT);
+        start();
         setDisks("23", DiskCondition.FULL);
 
         assertEquals("committed", propose("a"));
@@ -68,7 +67,7 @@ class FullDiskPolicyTest {
 
     @Test
     void fullMinorityKeepsItsHeadroomUntilTheQuorumNeedsIt() {
-        start(CURRENT);
+        start();
         setDisks("3", DiskCondition.FULL);
         run(1000);
         assertEquals("committed", propose("a"));
@@ -82,7 +81,7 @@ class FullDiskPolicyTest {
 
     @Test
     void newLeaderOfFullDisksChangesTheMembers() {
-        start(CURRENT);
+        start();
         setDisks("123", DiskCondition.FULL);
         nodes.remove(1L);
         run(4000);
@@ -95,7 +94,7 @@ class FullDiskPolicyTest {
     @ParameterizedTest
     @ValueSource(longs = {2, HardState.NOBODY})
     void transferToAFullFollowerDoesNotHoldUpWrites(long target) {
-        start(CURRENT);
+        start();
         setDisks("2", DiskCondition.FULL);
         run(100);
 
@@ -107,7 +106,7 @@ class FullDiskPolicyTest {
 
     @Test
     void diskWithoutHeadroomTakesNothing() {
-        start(CURRENT);
+        start();
         nodes.values().forEach(node -> node.disk().headroom = false);
         setDisks("23", DiskCondition.FULL);
         run(1000);
@@ -117,23 +116,13 @@ class FullDiskPolicyTest {
         assertEquals("DISK_FULL", propose("-"));
     }
 
-    @Test
-    void leaderOfAnEarlierReleaseGetsNoNotice() {
-        start(Capabilities.ALL);
-        setDisks("23", DiskCondition.FULL);
-        run(1000);
-
-        assertEquals("pending", propose("a"));
-    }
-
-    private void start(int capabilitiesOfLeader) {
+    private void start() {
         Transport network = (to, frame) -> Optional.ofNullable(nodes.get(to.nodeId()))
                 .ifPresent(node -> node.replica().receive(ReplicaHarness.frame(frame)));
         for (long id = 1; id <= 3; id++) {
             MemoryDisk disk = new MemoryDisk();
             Ledger ledger = new Ledger();
-            CoreOptions core = new CoreOptions(
-                    member(id), ReplicaHarness.LIMITS, id, 0, null, id == 1 ? capabilitiesOfLeader : CURRENT);
+            CoreOptions core = new CoreOptions(member(id), ReplicaHarness.LIMITS, id, 0, null, Capabilities.ALL);
             Replica replica = new Replica(
                     new ReplicaOptions(core, 1000, 1 << 20, 0),
                     new Ports(disk, disk.snapshots, network, ledger, new ReplicaObserver() {}),

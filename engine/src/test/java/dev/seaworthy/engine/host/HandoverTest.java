@@ -1,13 +1,11 @@
 package dev.seaworthy.engine.host;
 
-import static dev.seaworthy.engine.host.ThreeReplicas.CURRENT;
 import static dev.seaworthy.engine.host.ThreeReplicas.MEMBERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Message;
@@ -21,7 +19,7 @@ class HandoverTest {
 
     @Test
     void noTransferBeginsToAHungDatabaseUntilItWorksAgain() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.hungDatabases = List.of(2L);
         cluster.run(3_000);
         assertEquals(List.of(new TransferOutcome.Failed(Reason.NO_TARGET, 1)), transferTo(2));
@@ -35,7 +33,7 @@ class HandoverTest {
 
     @Test
     void leaderThatShutsDownAvoidsADatabaseThatHasJustBegunToHang() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.hungDatabases = List.of(2L);
         cluster.run(300);
         transferTo(HardState.NOBODY);
@@ -44,7 +42,7 @@ class HandoverTest {
 
     @Test
     void leaderWithoutCheckpointsHandsOverToTheFitVoter() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.failingCheckpoints = List.of(2L);
         cluster.run(10);
         cluster.failingCheckpoints = List.of(1L, 2L);
@@ -55,7 +53,7 @@ class HandoverTest {
 
     @Test
     void impairedLeaderStaysIfNoVoterIsBetter() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.failingCheckpoints = List.of(2L);
         cluster.node(3).diskCondition(DiskCondition.BUSY);
         cluster.run(500);
@@ -67,7 +65,7 @@ class HandoverTest {
 
     @Test
     void impairedLeadersDoNotAlternateIfTheirReportsAreLost() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.losesExtensions = true;
         cluster.failingCheckpoints = List.of(1L, 2L, 3L);
         cluster.run(20_000);
@@ -79,8 +77,9 @@ class HandoverTest {
     }
 
     @Test
-    void transfersThatAnOlderReleaseIgnoresBecomeRare() {
-        cluster.start(Capabilities.ALL);
+    void transfersThatFailBecomeRare() {
+        cluster.withoutExtensions = 3;
+        cluster.start();
         cluster.hungDatabases = List.of(2L, 3L);
         cluster.run(3_000);
         cluster.failingCheckpoints = List.of(1L);
@@ -94,7 +93,7 @@ class HandoverTest {
 
     @Test
     void electionAfterALongOutageTakesTheUsualTime() {
-        cluster.start(CURRENT);
+        cluster.start();
         // Only messages for pre-votes arrive, so terms begin and commit nothing.
         cluster.loses = message -> !(message instanceof Message.PreVote || message instanceof Message.PreVoteReply);
         cluster.losesExtensions = true;
@@ -120,7 +119,7 @@ class HandoverTest {
 
     @Test
     void preferredVoterThatReturnsTheLeadershipIsPassedOverForAWhile() {
-        cluster.start(CURRENT);
+        cluster.start();
         assertTrue(prefersNode2());
         cluster.node(2).transferLeadership(1, outcome -> {});
 

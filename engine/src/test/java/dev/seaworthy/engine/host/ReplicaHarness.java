@@ -19,6 +19,7 @@ import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ final class ReplicaHarness implements Transport, ReplicaObserver {
     final MemoryDisk disk;
     final Ledger ledger = new Ledger();
     final List<Message> sent = new ArrayList<>();
+    final List<ByteBuffer> sentByExtensions = new ArrayList<>();
     final List<String> outcomes = new ArrayList<>();
     /** Snapshots captured and restored, entries applied, refusals, and the reason for a halt. */
     final List<String> seen = new ArrayList<>();
@@ -207,6 +209,10 @@ final class ReplicaHarness implements Transport, ReplicaObserver {
 
     @Override
     public void send(Member to, ByteBuffer[] frame) {
+        if (ServiceFrame.is(frame(frame))) {
+            sentByExtensions.add(frame(frame));
+            return;
+        }
         try {
             sent.add(FrameCodec.decode(frame(frame)).message());
         } catch (FrameException e) {

@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import static dev.seaworthy.engine.host.ThreeReplicas.CURRENT;
 import static dev.seaworthy.engine.host.ThreeReplicas.MEMBERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -16,7 +15,7 @@ class RequestedChangesTest {
 
     @Test
     void rollCallEndsAfterOneElectionTimeout() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.loses = message -> message.from().nodeId() == 3;
         List<ProposalOutcome> outcomes = new ArrayList<>();
         Configuration without2 = Configuration.ofVoters(List.of(MEMBERS.get(0), MEMBERS.get(2)));

@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import static dev.seaworthy.engine.host.ThreeReplicas.CURRENT;
 import static dev.seaworthy.engine.host.ThreeReplicas.MEMBERS;
 import static dev.seaworthy.engine.host.ThreeReplicas.MILLI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Fitness;
 import java.util.List;
@@ -20,7 +18,7 @@ class SlowLeaderDetectorTest {
 
     @Test
     void leaderWithSlowLinksIsReplacedAndDistrustedForAWhile() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = SlowLeaderDetectorTest::slowAtNode1;
         cluster.run(1_000);
         assertEquals(cluster.firstTerm, cluster.term());
@@ -37,7 +35,7 @@ class SlowLeaderDetectorTest {
 
     @Test
     void voterThatHasLostTheSlowLeaderHelpsToReplaceIt() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = (from, to) -> from == 1 && to == 3 ? 1_000_000 : slowAtNode1(from, to);
 
         cluster.run(4_000);
@@ -47,14 +45,14 @@ class SlowLeaderDetectorTest {
 
     @Test
     void leaderStaysIfAllLinksAreSlow() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = (from, to) -> 60;
         assertLeaderStays();
     }
 
     @Test
     void leaderStaysIfOnlyOneFollowerFindsItSlow() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = (from, to) -> from + to == 3 ? 60 : 1;
         // The leader's commits need that follower, so it reports delays.
         cluster.node(3).diskCondition(DiskCondition.BUSY);
@@ -63,7 +61,7 @@ class SlowLeaderDetectorTest {
 
     @Test
     void leaderStaysIfTheOthersCouldNotServeWithoutIt() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = SlowLeaderDetectorTest::slowAtNode1;
         cluster.node(3).diskCondition(DiskCondition.FULL);
         assertLeaderStays();
@@ -72,22 +70,16 @@ class SlowLeaderDetectorTest {
     @Tag("slow")
     @Test
     void leaderThatCommitsMuchIsBusyAndStays() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = SlowLeaderDetectorTest::slowAtNode1;
         cluster.commandBytes = 20_000;
         assertLeaderStays();
     }
 
     @Test
-    void followerOfAnEarlierReleaseGetsNoProbe() {
-        cluster.start(Capabilities.ALL);
-        cluster.delayMillis = SlowLeaderDetectorTest::slowAtNode1;
-        assertLeaderStays();
-    }
-
-    @Test
     void leaderWithAHungDatabaseHandsOverByItselfIfTheFollowersCannotReplaceIt() {
-        cluster.start(Capabilities.ALL);
+        cluster.withoutExtensions = 3;
+        cluster.start();
         cluster.hungDatabases = List.of(1L);
         cluster.run(3_000);
 
@@ -97,7 +89,7 @@ class SlowLeaderDetectorTest {
 
     @Test
     void replacementsBecomeRareIfEveryLeaderIsSlow() {
-        cluster.start(CURRENT);
+        cluster.start();
         cluster.delayMillis = (from, to) -> cluster.leads(from) || cluster.leads(to) ? 60 : 1;
         cluster.run(30_000);
         long term = cluster.term();

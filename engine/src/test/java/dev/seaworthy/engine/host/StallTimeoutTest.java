@@ -17,7 +17,7 @@ class StallTimeoutTest {
 
     @BeforeEach
     void start() {
-        cluster.start(ThreeReplicas.CURRENT);
+        cluster.start();
     }
 
     private void slowDownAllLinks() {

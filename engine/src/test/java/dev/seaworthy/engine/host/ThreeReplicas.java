@@ -26,7 +26,6 @@ import java.util.function.Predicate;
 
 /** Three replicas with the default limits, of which node 1 leads. The leader gets a command every 50 ms. */
 final class ThreeReplicas {
-    static final int CURRENT = Capabilities.ALL | Capabilities.LATENCY_PROBES;
     static final long MILLI = 1_000_000;
     static final List<Member> MEMBERS = List.of(new Member(1, 1), new Member(2, 2), new Member(3, 3));
 
@@ -86,15 +85,17 @@ final class ThreeReplicas {
     boolean losesExtensions;
     Predicate<Message> loses = message -> false;
     int commandBytes = 1;
+    /** The node that neither sends nor gets any {@link ExtensionMessage}; 0 for none. */
+    long withoutExtensions;
+
     long millis;
     long firstTerm;
 
-    void start(int capabilitiesOfNode3) {
+    void start() {
         for (Member member : MEMBERS) {
             long id = member.nodeId();
             MemoryDisk disk = new MemoryDisk();
-            CoreOptions core =
-                    new CoreOptions(member, Limits.DEFAULT, id, 0, null, id == 3 ? capabilitiesOfNode3 : CURRENT);
+            CoreOptions core = new CoreOptions(member, Limits.DEFAULT, id, 0, null, Capabilities.ALL);
             Transport network = (to, frame) -> send(id, to.nodeId(), ReplicaHarness.frame(frame));
             Replica replica = new Replica(
                     new ReplicaOptions(core, 100_000, 64 << 20, 0),
@@ -123,6 +124,9 @@ final class ThreeReplicas {
     }
 
     private void send(long from, long to, ByteBuffer frame) {
+        if (ServiceFrame.is(frame) && (from == withoutExtensions || to == withoutExtensions)) {
+            return;
+        }
         if (isLost(frame)) {
             return;
         }

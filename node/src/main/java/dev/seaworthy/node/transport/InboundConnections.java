@@ -128,7 +128,7 @@ final class InboundConnections {
     }
 
     void reportTo(JoinHandler handler) {
-        known.forEach((peer, connection) -> handler.onConnected(peer, connection.capabilities()));
+        known.keySet().forEach(handler::onConnected);
     }
 
     void closeAll() {

@@ -22,5 +22,5 @@ public interface JoinHandler {
     void onJoin(HostPort address, long diskId, List<Long> certifiedNodeIds, Consumer<JoinReply> reply);
 
     /** Called every second for each node with a connection to this one, on the transport's thread; must not block. */
-    default void onConnected(Member peer, int capabilities) {}
+    default void onConnected(Member peer) {}
 }

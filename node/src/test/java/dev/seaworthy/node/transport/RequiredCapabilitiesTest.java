@@ -28,7 +28,7 @@ class RequiredCapabilitiesTest {
     @Test
     void noFramePassesInEitherDirectionOnceAPeerLacksWhatIsRequired() throws Exception {
         AtomicInteger required = new AtomicInteger(Capabilities.NONE);
-        try (NettyTransport newer = transport(NEWER, Capabilities.ALL | Capabilities.STORE_LEASES);
+        try (NettyTransport newer = transport(NEWER, Capabilities.ALL | Capabilities.STATE_MACHINE);
                 NettyTransport older = transport(OLDER, Capabilities.ALL)) {
             newer.require(required::get);
             newer.addresses(Map.of(OLDER.nodeId(), older.listening()));
@@ -38,7 +38,7 @@ class RequiredCapabilitiesTest {
             arrived.take();
             arrived.take();
 
-            required.set(Capabilities.STORE_LEASES);
+            required.set(Capabilities.STATE_MACHINE);
             // Each side first loses the connection that it has, and is then refused a new one.
             Await.until(() -> {
                 newer.send(OLDER, frame(NEWER, OLDER));

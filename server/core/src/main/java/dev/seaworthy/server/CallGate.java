@@ -112,10 +112,6 @@ final class CallGate {
 
     /** While the store is full, a compaction through another member may have made space. */
     private boolean needsBarrier(Call<?> call, Route<?, ?> route) {
-        if (call.relayed() && server.view().auth().enabled() && !server.isCurrentLeader()) {
-            // The relaying member may have admitted it by newer users and roles than this one knows.
-            return true;
-        }
         return startup.isPassed()
                 ? server.isStoreFull() && addsData(call.request())
                 : !route.rules().contains(Rule.WITHOUT_BARRIER);
@@ -166,10 +162,7 @@ final class CallGate {
             return;
         }
         call.authenticate(caller);
-        if (!call.call().relayed()) {
-            // The token of a relayed call is made for it alone.
-            tokens.recordUse(caller);
-        }
+        tokens.recordUse(caller);
         if (route.kind() == Kind.STREAM || route.kind() == Kind.LOCK) {
             openEnded.add(call);
         }

@@ -124,11 +124,7 @@ public final class ServerCore implements ReplicaService {
 
     /** The {@link Capabilities} that the replica has to announce, besides those of the engine. */
     public int capabilities() {
-        return Capabilities.STORE_LEASES
-                | Capabilities.STORE_USERS
-                | Capabilities.STORE_LARGE_TRANSACTIONS
-                | Capabilities.FORWARDING
-                | Capabilities.AUTHENTICATES_RENEWALS
+        return Capabilities.SERVER
                 | (store.hasApplication()
                         ? Capabilities.STATE_MACHINE | store.application().capabilities()
                         : Capabilities.NONE);
@@ -136,7 +132,8 @@ public final class ServerCore implements ReplicaService {
 
     /** The {@link Capabilities} that another member needs to apply the commands that have led to this state. */
     public int requiredCapabilities() {
-        return store.requiredCapabilities();
+        // An early release without these bits would skip commands, and diverge.
+        return Capabilities.SERVER | store.requiredCapabilities();
     }
 
     @Override
@@ -166,8 +163,8 @@ public final class ServerCore implements ReplicaService {
     }
 
     /** To be called periodically for each node that is connected to this one. A node that is no member is notified. */
-    public void onPeerConnected(Member peer, int capabilities) {
-        execute(() -> subsystems.onPeerConnected(peer, capabilities));
+    public void onPeerConnected(Member peer) {
+        execute(() -> subsystems.onPeerConnected(peer));
     }
 
     /** Queues the completion of work that a port has done. */

@@ -72,7 +72,7 @@ final class SharedStallDetector implements ReplicaExtension {
         boolean isShared = core.configuration().isQuorum(it -> it.equals(core.self()) || answeredNanos.containsKey(it));
         sharedNanos = isShared ? now : sharedNanos;
         for (Member member : core.configuration().members()) {
-            if (!member.equals(core.self()) && host.acceptsNewMessages(member)) {
+            if (!member.equals(core.self()) && host.core().hasHeardFrom(member)) {
                 host.send(member, ExtensionMessage.STALL_PROBE, out -> out.writeBoolean(isShared));
             }
         }

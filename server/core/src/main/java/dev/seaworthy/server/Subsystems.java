@@ -1,6 +1,5 @@
 package dev.seaworthy.server;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.digest.DigestChecker;
 import dev.seaworthy.engine.host.Transport;
@@ -139,8 +138,8 @@ final class Subsystems {
         tokens.recordUse(caller);
     }
 
-    void onPeerConnected(Member peer, int capabilities) {
-        if (Capabilities.have(capabilities, Capabilities.FORWARDING) && removal.isAbsent(peer.nodeId())) {
+    void onPeerConnected(Member peer) {
+        if (removal.isAbsent(peer.nodeId())) {
             forwarding.sendAbsenceNotice(peer, removal.absenceIndex(peer.nodeId()));
         }
     }

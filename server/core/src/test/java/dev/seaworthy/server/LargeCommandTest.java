@@ -58,7 +58,7 @@ class LargeCommandTest {
         List<Cause> impatient = new ArrayList<>();
         cluster.core(1)
                 .submit(
-                        new Call<>(put("c", 1), Credentials.NONE, 1, 0, 2 * TIMEOUT, false, false),
+                        new Call<>(put("c", 1), Credentials.NONE, 1, 0, 2 * TIMEOUT, false),
                         (outcome, reserved) -> impatient.add(outcome.cause()));
         cluster.run(2 * TIMEOUT + MILLI);
         assertEquals(List.of(Cause.OUTCOME_UNKNOWN), impatient);

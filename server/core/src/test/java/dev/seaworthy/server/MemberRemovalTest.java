@@ -4,7 +4,6 @@ import static dev.seaworthy.server.TestCluster.MILLI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.MemberRequest;
 import java.util.List;
@@ -17,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemberRemovalTest {
     private final TestCluster cluster = new TestCluster();
 
-    private void connect(long from, long to, int capabilities) {
-        cluster.core(to).onPeerConnected(new Member(from, from), capabilities);
+    private void connect(long from, long to) {
+        cluster.core(to).onPeerConnected(new Member(from, from));
         cluster.run(10 * MILLI);
     }
 
@@ -31,15 +30,14 @@ class MemberRemovalTest {
     }
 
     @Test
-    void memberThatWasAwayIsNotifiedUnlessItsReleaseLacksTheFrame() {
+    void memberThatWasAwayIsNotified() {
         cluster.isolate(3);
         cluster.call(1, new MemberRequest.Remove(3));
         cluster.run(3_000 * MILLI);
         cluster.heal();
-        connect(3, 2, Capabilities.ALL);
-        connect(1, 2, Capabilities.FORWARDING);
+        connect(1, 2);
         assertEquals(List.of(), cluster.removed);
-        connect(3, 2, Capabilities.FORWARDING);
+        connect(3, 2);
         assertEquals(List.of(3L), cluster.removed);
     }
 
@@ -68,7 +66,7 @@ class MemberRemovalTest {
 
         // Node 3 does not know node 5 yet.
         cluster.delivers = sent -> sent.to() != 3;
-        connect(5, 3, Capabilities.FORWARDING);
+        connect(5, 3);
         assertEquals(List.of(), cluster.removed);
     }
 
@@ -80,7 +78,7 @@ class MemberRemovalTest {
         cluster.run(3_000 * MILLI);
         cluster.startJoiningNode();
 
-        connect(4, 2, Capabilities.FORWARDING);
+        connect(4, 2);
 
         assertEquals(List.of(4L), cluster.removed);
     }
@@ -88,7 +86,7 @@ class MemberRemovalTest {
     @Test
     void nodeIsNotRemovedWhileItWaitsToBeAddedNorWhenItsAdditionIsUndone() {
         cluster.startJoiningNode();
-        connect(4, 2, Capabilities.FORWARDING);
+        connect(4, 2);
 
         // Node 1 is cut off between the record and the configuration.
         cluster.delivers = sent -> sent.from() != 1
@@ -99,7 +97,7 @@ class MemberRemovalTest {
         cluster.run(3_000 * MILLI);
         cluster.heal();
         cluster.run(1_000 * MILLI);
-        connect(4, 2, Capabilities.FORWARDING);
+        connect(4, 2);
 
         assertEquals(List.of("http://four:1"), cluster.records(2).of(4).peerUrls());
         assertEquals(List.of(), cluster.removed);

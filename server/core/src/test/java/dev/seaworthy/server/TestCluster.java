@@ -45,7 +45,6 @@ import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.port.Cryptography;
 import dev.seaworthy.server.port.QuotaUsage;
-import dev.seaworthy.server.port.Relay;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.server.port.ServerOptions;
@@ -58,7 +57,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -229,7 +227,7 @@ final class TestCluster {
 
     <R> Pending<R> submit(long id, Request<R> request, long bytes, Credentials credentials) {
         Pending<R> pending = new Pending<>();
-        Call<R> call = new Call<>(request, credentials, 1, bytes, Call.NO_TIMEOUT, false, false);
+        Call<R> call = new Call<>(request, credentials, 1, bytes, Call.NO_TIMEOUT, false);
         pending.handle = core(id).submit(call, (outcome, reserved) -> pending.outcomes.add(outcome));
         return pending;
     }
@@ -280,13 +278,6 @@ final class TestCluster {
             if (isNew) {
                 NewClusterMarker.addTo(machine);
             }
-            Relay none = new Relay() {
-                @Override
-                public <R> void send(
-                        long to, Request<R> request, Credentials.Token token, long nanos, Consumer<Outcome<R>> then) {
-                    throw new AssertionError("all members forward in frames");
-                }
-            };
             EvaluationPorts evaluation = EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT);
             core = new ServerCore(
                     new ServerOptions(
@@ -299,7 +290,7 @@ final class TestCluster {
                             false,
                             compaction),
                     machine,
-                    new ServerPorts(this::work, none, new PlainPasswords(), url -> url, this, () -> 0, evaluation),
+                    new ServerPorts(this::work, new PlainPasswords(), url -> url, this, () -> 0, evaluation),
                     DigestChecker.of(machine.digestSource(), digests));
             Limits limits = Limits.DEFAULT
                     .withTimeoutsNanos(100 * MILLI, 500 * MILLI, 1_000 * MILLI)
@@ -312,7 +303,7 @@ final class TestCluster {
                                     id,
                                     0,
                                     null,
-                                    Capabilities.ALL | Capabilities.LATENCY_PROBES | core.capabilities()),
+                                    Capabilities.ALL | Capabilities.SERVED_REPLICA | core.capabilities()),
                             100_000,
                             1 << 30),
                     new Ports(this, new UnfinishedSnapshots(), this, core.stateMachine(), ReplicaObserver.NONE),

@@ -9,7 +9,6 @@ import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.ServiceChannel;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.ServerCore;
-import dev.seaworthy.server.port.Relay;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
@@ -18,11 +17,8 @@ import dev.seaworthy.server.watch.WatchLimits;
 import dev.seaworthy.service.application.EvaluationRuntime;
 import dev.seaworthy.service.call.CoreCalls;
 import dev.seaworthy.service.net.ClientTls;
-import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.protocol.Passwords;
-import dev.seaworthy.service.relay.GrpcRelay;
-import dev.seaworthy.service.relay.RelayChannels;
 import dev.seaworthy.service.watch.WatchBufferMeters;
 import dev.seaworthy.service.watch.WatchDispatcher;
 import dev.seaworthy.storage.StoreIdentity;
@@ -40,7 +36,6 @@ final class CoreRuntime implements AutoCloseable {
     private final CompositeStateMachine machine;
     private final CoreEvents events;
     private final WatchDispatcher watches;
-    private final RelayChannels relays;
     final EvaluationRuntime evaluation;
     private final boolean isTyped;
 
@@ -71,17 +66,11 @@ final class CoreRuntime implements AutoCloseable {
         WatchBufferMeters buffers = new WatchBufferMeters(tuning.clientLimits().maxWatchBufferBytes(), member.meters());
         watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, buffers, member.meters());
         events = new CoreEvents(member, machine, watches);
-        relays = new RelayChannels(
-                clusterId,
-                addresses::clientAddress,
-                address -> GrpcEndpoints.connect(address, member.tls(), threads.clients()));
-
         Workers workers = (kind, work, done) -> threads.workers(kind).execute(() -> {
             work.run();
             execute(done);
         });
         evaluation = new EvaluationRuntime(member.identity().member().nodeId(), member.meters());
-        Relay relay = new GrpcRelay(relays, threads.clients(), this::execute);
         ServerLimits limits = CoreLimits.of(options.requestTimeout(), tuning);
         ClientEndpoints endpoints = options.effectiveClientEndpoints();
         core = new ServerCore(
@@ -97,7 +86,6 @@ final class CoreRuntime implements AutoCloseable {
                 machine,
                 new ServerPorts(
                         workers,
-                        relay,
                         new Passwords(tuning.api().bcryptCost()),
                         MemberUrls::canonical,
                         events,
@@ -120,11 +108,11 @@ final class CoreRuntime implements AutoCloseable {
         calls.execute(completion);
     }
 
-    /** Lets a node run the core, and announce its capabilities except those that are {@code withheld}. */
-    RaftNodeBuilder runOn(RaftNodeBuilder node, int withheld) {
+    /** Lets a node run the core. */
+    RaftNodeBuilder runOn(RaftNodeBuilder node) {
         return node.stateMachine(core.stateMachine())
                 .service(channel)
-                .announcing(core.capabilities() & ~withheld)
+                .announcing(core.capabilities())
                 .requiring(core::requiredCapabilities);
     }
 
@@ -153,7 +141,6 @@ final class CoreRuntime implements AutoCloseable {
 
     @Override
     public void close() {
-        relays.close();
         evaluation.close();
     }
 }

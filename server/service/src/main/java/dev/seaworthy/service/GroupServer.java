@@ -182,8 +182,7 @@ public final class GroupServer implements AutoCloseable {
                 new HostPort(peer.host(), peer.port() == 0 ? host.listening().port() : peer.port()).toString(),
                 new HostPort(isWildcard ? peer.host() : clientHost, clientAddress.port()).toString(),
                 wanted.zone);
-        boolean mayBeFirst = !wanted.zone.isEmpty() || addresses.hasFile();
-        boolean _ = host.onHostThread(it -> it.registry().describe(own, mayBeFirst, addresses::onRecords));
+        boolean _ = host.onHostThread(it -> it.registry().describe(own, addresses::onRecords));
     }
 
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {

@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
 import dev.seaworthy.engine.host.StateMachine;
@@ -83,7 +82,7 @@ public final class KvServer implements AutoCloseable {
      * @throws IllegalArgumentException if the heap is too small for the limits in {@link ServiceTuning#api}
      */
     public static KvServer start(ServiceOptions options, ServiceTuning tuning) throws IOException {
-        return new KvServer(options, tuning, null, Capabilities.NONE);
+        return new KvServer(options, tuning, (StateMachine) null);
     }
 
     /**
@@ -96,8 +95,7 @@ public final class KvServer implements AutoCloseable {
     public static KvServer start(
             ServiceOptions options, ServiceTuning tuning, Supplier<? extends StateMachine> application)
             throws IOException {
-        return new KvServer(
-                options, tuning, Objects.requireNonNull(application.get(), "the state machine"), Capabilities.NONE);
+        return new KvServer(options, tuning, Objects.requireNonNull(application.get(), "the state machine"));
     }
 
     /**
@@ -108,20 +106,16 @@ public final class KvServer implements AutoCloseable {
     public static KvServer startDurable(
             ServiceOptions options, ServiceTuning tuning, DurableStateMachine.Factory factory) throws IOException {
         UserMachine machine = new UserMachine.Durable(Objects.requireNonNull(factory, "factory"));
-        return new KvServer(options, tuning, ServerSetup.ofStore(machine, Capabilities.NONE));
+        return new KvServer(options, tuning, ServerSetup.ofStore(machine));
     }
 
-    /**
-     * @param application null if there is none
-     * @param withheld the capabilities not to announce, so that tests can mix releases
-     */
-    KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application, int withheld) throws IOException {
+    /** @param application null if there is none */
+    KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application) throws IOException {
         this(
                 options,
                 tuning,
                 ServerSetup.ofStore(
-                        application == null ? new UserMachine.None() : new UserMachine.InMemory(application),
-                        withheld));
+                        application == null ? new UserMachine.None() : new UserMachine.InMemory(application)));
     }
 
     KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup) throws IOException {
@@ -251,7 +245,7 @@ public final class KvServer implements AutoCloseable {
         ServiceTuning tuning = member.tuning();
         StoreIdentity identity = member.identity();
         Meters meters = member.meters();
-        core.runOn(builder, member.setup().withheld())
+        core.runOn(builder)
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .observer(meters.replica())

@@ -2,7 +2,6 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.kv.members.MemberDirectory;
-import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.backup.AddressFile;
 import java.util.List;
@@ -188,17 +187,6 @@ final class MemberAddresses {
         }
         known.remove(self);
         return known;
-    }
-
-    /** The address at which this member relays writes to a leader of an earlier release, or null if unknown. */
-    HostPort clientAddress(long nodeId) {
-        HostPort route = tuning.clientRoutes().get(nodeId);
-        if (route != null) {
-            return route;
-        }
-        MemberRecord record = directory.of(nodeId);
-        HostPort addressListener = record == null ? null : MemberUrls.first(record.clientUrls());
-        return addressListener == null ? options.clients().get(nodeId) : addressListener;
     }
 
     private List<String> urls(HostPort address) {

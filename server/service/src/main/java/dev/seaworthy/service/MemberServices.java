@@ -70,7 +70,7 @@ final class MemberServices {
         disabled = member.setup().has(ServerSetup.Feature.STORE) ? Set.of() : STORE_SERVICES;
         services.removeIf(service -> disabled.contains(descriptorOf(service).getName()));
         ClientCertificates certificates = options.effectiveClientEndpoints().certificates();
-        calls = new CallInterceptor(core.calls(), clusterId, certificates != ClientCertificates.REQUIRED_WITHOUT_USER);
+        calls = new CallInterceptor(core.calls(), certificates != ClientCertificates.REQUIRED_WITHOUT_USER);
         List<ServiceDescriptor> descriptors =
                 services.stream().map(MemberServices::descriptorOf).toList();
         interceptors = List.of(calls, member.meters().calls(descriptors));

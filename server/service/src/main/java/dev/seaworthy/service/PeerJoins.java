@@ -27,8 +27,8 @@ record PeerJoins(CoreCalls calls, long clusterId, boolean encrypted) implements 
     }
 
     @Override
-    public void onConnected(Member peer, int capabilities) {
-        calls.onPeerConnected(peer, capabilities);
+    public void onConnected(Member peer) {
+        calls.onPeerConnected(peer);
     }
 
     private JoinReply convert(Outcome<MemberList> outcome) {

@@ -4,7 +4,6 @@ import static dev.seaworthy.service.BuilderChecks.require;
 
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.condition.DivergencePolicy;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.host.PeerTransport;
@@ -206,8 +205,7 @@ public final class RaftServerBuilder {
      * the same on all members.
      */
     public RaftServerBuilder electionTimeout(Duration timeout) {
-        tuning = new ServiceTuning(
-                Map.of(), Map.of(), tuning.snapshotEntries(), timeout, tuning.snapshotsByCost(), tuning.api());
+        tuning = new ServiceTuning(Map.of(), tuning.snapshotEntries(), timeout, tuning.snapshotsByCost(), tuning.api());
         return this;
     }
 
@@ -239,7 +237,7 @@ public final class RaftServerBuilder {
      * applied. By default, the distance depends on the sizes of the state and the log.
      */
     public RaftServerBuilder snapshotEntries(int entries) {
-        tuning = new ServiceTuning(Map.of(), Map.of(), entries, tuning.electionTimeout(), false, tuning.api());
+        tuning = new ServiceTuning(Map.of(), entries, tuning.electionTimeout(), false, tuning.api());
         return this;
     }
 
@@ -329,12 +327,7 @@ public final class RaftServerBuilder {
         MemberListeners listeners = new MemberListeners(settings.nodeId);
         try {
             ServerSetup setup = new ServerSetup(
-                    machine,
-                    Set.copyOf(features),
-                    Optional.of(listeners),
-                    this::configure,
-                    settings.requestTimeout,
-                    Capabilities.NONE);
+                    machine, Set.copyOf(features), Optional.of(listeners), this::configure, settings.requestTimeout);
             ServiceTuning tuned = tuning.withApi(settings.withRequestLimit(tuning.api()))
                     .withDivergencePolicy(settings.divergencePolicy)
                     .withClientLimits(settings.clientLimits);

@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.User;
@@ -70,11 +69,7 @@ public record RootUser(String origin, Supplier<String> password) {
 
     /** Starts a server as {@link KvServer#start} does. A founder blocks until authentication is enabled. */
     public KvServer start(ServiceOptions options, ServiceTuning tuning, UserMachine machine) throws IOException {
-        return new KvServer(
-                options,
-                tuning,
-                ServerSetup.ofStore(machine, Capabilities.NONE),
-                calls -> prepare(calls, options.data()));
+        return new KvServer(options, tuning, ServerSetup.ofStore(machine), calls -> prepare(calls, options.data()));
     }
 
     private void prepare(CoreCalls calls, Path data) throws IOException {

@@ -15,15 +15,13 @@ import java.util.function.Consumer;
  * @param listeners called on the replica's thread
  * @param node sets further options of the node
  * @param callTimeout how long a call of a service over HTTP may take, including retries
- * @param withheld the capabilities not to announce, so that tests can mix releases
  */
 record ServerSetup(
         UserMachine machine,
         Set<Feature> features,
         Optional<MemberListeners> listeners,
         Consumer<RaftNodeBuilder> node,
-        Duration callTimeout,
-        int withheld) {
+        Duration callTimeout) {
     /** The optional parts of a member. */
     enum Feature {
         /** Listens for clients. */
@@ -35,14 +33,13 @@ record ServerSetup(
     }
 
     /** The setup of a {@link KvServer}. */
-    static ServerSetup ofStore(UserMachine machine, int withheld) {
+    static ServerSetup ofStore(UserMachine machine) {
         return new ServerSetup(
                 machine,
                 EnumSet.of(Feature.CLIENT_PORT, Feature.STORE),
                 Optional.empty(),
                 node -> {},
-                ServerSettings.REQUEST_TIMEOUT,
-                withheld);
+                ServerSettings.REQUEST_TIMEOUT);
     }
 
     boolean has(Feature feature) {

@@ -16,8 +16,6 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param peerRoutes addresses to which this member connects instead of those on which other members listen, by node id:
  *     the near end of a tunnel or proxy, for example. They are not shared with other members
- * @param clientRoutes the same for the client addresses, which are used only while a member of release 0.2.0 or earlier
- *     leads
  * @param snapshotEntries how many entries are applied between two snapshots; at least 1
  * @param electionTimeout the shortest silence after which a follower suspects its leader. The longest is twice that,
  *     and the heartbeat interval a third. At least 10 ms; should be the same on all members. With a raised
@@ -34,7 +32,6 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
-        Map<Long, HostPort> clientRoutes,
         int snapshotEntries,
         Duration electionTimeout,
         boolean snapshotsByCost,
@@ -71,15 +68,13 @@ public record ServiceTuning(
     private static final Duration ELECTION_TIMEOUT_LEAST = Duration.ofMillis(10);
 
     /** No routes, snapshots spaced by their cost, elections after 500 ms to 1 s of silence. */
-    public static final ServiceTuning DEFAULT =
-            new ServiceTuning(Map.of(), Map.of(), SNAPSHOT_ENTRIES, ELECTION_TIMEOUT, true);
+    public static final ServiceTuning DEFAULT = new ServiceTuning(Map.of(), SNAPSHOT_ENTRIES, ELECTION_TIMEOUT, true);
 
     /**
      * @throws IllegalArgumentException if {@code snapshotEntries}, the election timeout or the priority is out of range
      */
     public ServiceTuning {
         peerRoutes = Map.copyOf(peerRoutes);
-        clientRoutes = Map.copyOf(clientRoutes);
         Objects.requireNonNull(api, "api");
         Objects.requireNonNull(divergencePolicy, "divergencePolicy");
         Objects.requireNonNull(clientLimits, "clientLimits");
@@ -99,7 +94,6 @@ public record ServiceTuning(
     /** Creates options with the election priority 0. */
     public ServiceTuning(
             Map<Long, HostPort> peerRoutes,
-            Map<Long, HostPort> clientRoutes,
             int snapshotEntries,
             Duration electionTimeout,
             boolean snapshotsByCost,
@@ -109,7 +103,6 @@ public record ServiceTuning(
             ClientLimits clientLimits) {
         this(
                 peerRoutes,
-                clientRoutes,
                 snapshotEntries,
                 electionTimeout,
                 snapshotsByCost,
@@ -123,14 +116,12 @@ public record ServiceTuning(
     /** Creates options with {@link DivergencePolicy#HALT_ON_STATE}, no initial check and the default limits. */
     public ServiceTuning(
             Map<Long, HostPort> peerRoutes,
-            Map<Long, HostPort> clientRoutes,
             int snapshotEntries,
             Duration electionTimeout,
             boolean snapshotsByCost,
             ApiOptions api) {
         this(
                 peerRoutes,
-                clientRoutes,
                 snapshotEntries,
                 electionTimeout,
                 snapshotsByCost,
@@ -142,28 +133,19 @@ public record ServiceTuning(
 
     /** Creates options with {@link ApiOptions#DEFAULT}. */
     public ServiceTuning(
-            Map<Long, HostPort> peerRoutes,
-            Map<Long, HostPort> clientRoutes,
-            int snapshotEntries,
-            Duration electionTimeout,
-            boolean snapshotsByCost) {
-        this(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, snapshotsByCost, ApiOptions.DEFAULT);
+            Map<Long, HostPort> peerRoutes, int snapshotEntries, Duration electionTimeout, boolean snapshotsByCost) {
+        this(peerRoutes, snapshotEntries, electionTimeout, snapshotsByCost, ApiOptions.DEFAULT);
     }
 
     /** Creates options with a snapshot every {@code snapshotEntries}, whatever it costs. */
-    public ServiceTuning(
-            Map<Long, HostPort> peerRoutes,
-            Map<Long, HostPort> clientRoutes,
-            int snapshotEntries,
-            Duration electionTimeout) {
-        this(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, false);
+    public ServiceTuning(Map<Long, HostPort> peerRoutes, int snapshotEntries, Duration electionTimeout) {
+        this(peerRoutes, snapshotEntries, electionTimeout, false);
     }
 
     /** Returns a copy with other options of the client API. */
     public ServiceTuning withApi(ApiOptions options) {
         return new ServiceTuning(
                 peerRoutes,
-                clientRoutes,
                 snapshotEntries,
                 electionTimeout,
                 snapshotsByCost,
@@ -178,7 +160,6 @@ public record ServiceTuning(
     public ServiceTuning withDivergencePolicy(DivergencePolicy policy) {
         return new ServiceTuning(
                 peerRoutes,
-                clientRoutes,
                 snapshotEntries,
                 electionTimeout,
                 snapshotsByCost,
@@ -193,7 +174,6 @@ public record ServiceTuning(
     public ServiceTuning withClientLimits(ClientLimits limits) {
         return new ServiceTuning(
                 peerRoutes,
-                clientRoutes,
                 snapshotEntries,
                 electionTimeout,
                 snapshotsByCost,

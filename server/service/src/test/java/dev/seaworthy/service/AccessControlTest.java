@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.util.JsonFormat;
-import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Channel;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -225,16 +223,6 @@ class AccessControlTest {
     @Test
     void leaseIsRevokedOnlyByAUserWhoMayWriteItsKeys() throws Exception {
         assertEquals(DENIED, outcome(as("reader", servers.awaitFollower()), "Lease/LeaseRevoke", "ID: 1"));
-    }
-
-    @Test
-    void clientThatMarksItsRenewalAsForwardedStillNeedsPermission() throws Exception {
-        long leader = servers.awaitLeader();
-        for (String caller : Set.of("anonymous", "guest")) {
-            Channel marked = Users.withHeader(as(caller, leader), RelayChannels.RELAYED, "true");
-            String outcome = outcome(marked, "Lease/SeaworthyRenew", "IDs: 1");
-            assertEquals(caller.equals("guest") ? DENIED : USER_EMPTY, outcome);
-        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.Message;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;
@@ -17,14 +16,10 @@ import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
-import dev.seaworthy.etcd.ResponseHeader;
-import dev.seaworthy.etcd.SeaworthyRenewRequest;
-import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
-import dev.seaworthy.node.transport.HostPort;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -40,17 +35,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Authentication at members that join, move, lag or are away. The user ann may use the state machine. */
 @Timeout(40)
@@ -151,7 +141,7 @@ class AuthAtMembersTest {
 
     @Test
     void queryAtALaggingFollowerIsCheckedAgainstThePermissionsItWaitedFor() throws Exception {
-        restartFollowerToGetStuck(Map.of());
+        restartFollowerToGetStuck();
         enable();
         var ann = StateMachineGrpc.newFutureStub(servers.as("ann", follower));
         ann.query(QueryRequest.getDefaultInstance()).get();
@@ -167,44 +157,6 @@ class AuthAtMembersTest {
                 Status.Code.PERMISSION_DENIED, Status.fromThrowable(refusal).getCode());
     }
 
-    @ParameterizedTest
-    @CsvSource({"Auth/AuthEnable,''", "KV/Compact,revision: 1"})
-    void aFollowerAnswersAChangeWithoutANewRevisionOnlyWhenItHasAppliedIt(String method, String text) throws Exception {
-        Message change = AnyMethod.request(method, text);
-        CompletableFuture<Void> committed = new CompletableFuture<>();
-        try (InterceptingProxy toLeader = new InterceptingProxy(servers.address(leader), (request, member) -> {
-            if (!request.equals(change)) {
-                return member.get();
-            }
-            makeFollowerLag(servers.channel(leader));
-            var answer = member.get();
-            committed.complete(null);
-            return answer;
-        })) {
-            restartFollowerToGetStuck(Map.of(leader, toLeader.address()));
-            var answer = new FutureTask<>(() -> AnyMethod.outcome(servers.channel(follower), method, text));
-            new Thread(answer).start();
-            committed.get();
-            assertThrows(TimeoutException.class, () -> answer.get(300, TimeUnit.MILLISECONDS));
-            freed.complete(null);
-            assertEquals(AnyMethod.OK, answer.get());
-        }
-    }
-
-    @Test
-    void aFollowerAnswersARenewalWithoutHavingReachedTheLeadersRevision() throws Exception {
-        SeaworthyRenewResponse farAhead = SeaworthyRenewResponse.newBuilder()
-                .setHeader(ResponseHeader.newBuilder().setRevision(1_000))
-                .addTTLs(60)
-                .build();
-        try (InterceptingProxy toLeader = new InterceptingProxy(
-                servers.address(leader),
-                (request, member) -> request instanceof SeaworthyRenewRequest ? farAhead : member.get())) {
-            restartFollowerToGetStuck(Map.of(leader, toLeader.address()));
-            assertEquals(AnyMethod.OK, AnyMethod.outcome(servers.channel(follower), "Lease/LeaseKeepAlive", "ID: 1"));
-        }
-    }
-
     private void enable() {
         AuthGrpc.newBlockingStub(servers.channel(leader)).authEnable(ENABLE);
     }
@@ -216,11 +168,10 @@ class AuthAtMembersTest {
     }
 
     /** With a long election timeout, so that it does not come to lead on a busy machine. */
-    private void restartFollowerToGetStuck(Map<Long, HostPort> clientRoutes) throws Exception {
-        ServiceTuning tuning =
-                new ServiceTuning(Map.of(), clientRoutes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1));
+    private void restartFollowerToGetStuck() throws Exception {
+        ServiceTuning tuning = new ServiceTuning(Map.of(), ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1));
         servers.stop(follower);
-        servers.startRelaying(
+        servers.start(
                 follower,
                 tuning,
                 () -> new NoOpStateMachine(() -> {

@@ -22,14 +22,11 @@ import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.relay.RelayChannels;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,19 +116,6 @@ class FailureTest {
     }
 
     @Test
-    void aWriteThatIsForwardedByAnotherClusterIsRefused() throws Exception {
-        long leader = servers.awaitLeader();
-        try (RelayChannels foreign =
-                new RelayChannels(Servers.CLUSTER + 1, servers::address, address -> servers.channel(leader))) {
-            Future<?> put = foreign.send(leader, KVGrpc.getPutMethod(), PUT, null, Long.MAX_VALUE);
-            Throwable refusal = assertThrows(ExecutionException.class, put::get).getCause();
-            assertTrue(refusal.getMessage().contains("belongs to cluster 77, not to 78"), refusal::toString);
-            assertTrue(Status.trailersFromThrowable(refusal).containsKey(ExecutionTracker.NOT_EXECUTED));
-            assertEquals(0, servers.kv(leader).range(GET).getCount());
-        }
-    }
-
-    @Test
     void withoutALeaderAClientLearnsThatAndThatNothingWasChanged() throws Exception {
         // A leader that stops would hand over, and its successor lead for a moment.
         long survivor = servers.awaitLeader();
@@ -149,19 +133,6 @@ class FailureTest {
                     assertThrows(KvClientException.class, () -> client.callIdempotent(KVGrpc.getRangeMethod(), GET));
             assertTrue(read.getMessage().startsWith(told), read::getMessage);
         }
-    }
-
-    @Test
-    void forwardedRequestIsNotForwardedAgain() throws Exception {
-        Metadata forwarded = new Metadata();
-        forwarded.put(RelayChannels.RELAYED, "true");
-        long follower = servers.awaitFollower();
-        KVGrpc.KVBlockingStub stub =
-                servers.kv(follower).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(forwarded));
-        StatusRuntimeException refusal = assertThrows(StatusRuntimeException.class, () -> stub.put(PUT));
-        assertEquals("etcdserver: not leader", refusal.getStatus().getDescription());
-        assertTrue(refusal.getTrailers().containsKey(ExecutionTracker.NOT_EXECUTED));
-        assertEquals(0, servers.kv(follower).range(GET).getCount());
     }
 
     @Test

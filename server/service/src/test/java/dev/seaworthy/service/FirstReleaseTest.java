@@ -2,32 +2,18 @@ package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.protobuf.ByteString;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.etcd.AuthGrpc;
-import dev.seaworthy.etcd.AuthRoleAddRequest;
-import dev.seaworthy.etcd.LeaseGrantRequest;
-import dev.seaworthy.etcd.LeaseGrpc;
-import dev.seaworthy.etcd.PutRequest;
-import dev.seaworthy.etcd.machine.OpenRequest;
-import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
 import dev.seaworthy.storage.DataDirectory;
-import io.grpc.Channel;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,42 +25,10 @@ class FirstReleaseTest {
     Path home;
 
     @Test
-    void theFirstLeaseIsFollowedByASnapshotAndTheRefusalOfOlderMembers() throws Exception {
-        LeaseGrantRequest minute = LeaseGrantRequest.newBuilder().setTTL(60).build();
-        assertOutgrows(null, member -> LeaseGrpc.newBlockingStub(member).leaseGrant(minute));
-    }
-
-    @Test
-    void firstRoleIsFollowedByASnapshotAndTheRefusalOfOlderMembers() throws Exception {
-        AuthRoleAddRequest role = AuthRoleAddRequest.newBuilder().setName("web").build();
-        assertOutgrows(null, member -> AuthGrpc.newBlockingStub(member).roleAdd(role));
-    }
-
-    @Test
-    void firstStateMachineCommandIsFollowedByASnapshotAndTheRefusalOfOlderMembers() throws Exception {
-        OpenRequest open = OpenRequest.getDefaultInstance();
-        assertOutgrows(
-                () -> new NoOpStateMachine(() -> {}),
-                member -> StateMachineGrpc.newBlockingStub(member).open(open));
-    }
-
-    /** @param application the state machine beside the store; null for none */
-    private void assertOutgrows(Supplier<StateMachine> application, Consumer<Channel> call) throws Exception {
-        try (Servers servers = new Servers(home, 1, Duration.ofSeconds(20), Optional.empty(), false, application)) {
+    void memberWithoutTheCapabilitiesOfAServerIsRefused() throws Exception {
+        try (Servers servers = new Servers(home, 1, Duration.ofSeconds(20))) {
             servers.awaitLeader();
-            File snapshots = servers.data(1).resolve("snapshots").toFile();
-            servers.kv(1)
-                    .put(PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("k"))
-                            .build());
-            assertEquals("", refusalOfAnOlderMember(servers), "every release knows a put");
-            assertEquals(0, snapshots.list((in, name) -> !name.endsWith(".owner")).length);
-
-            call.accept(servers.channel(1));
             assertEquals("upgrade it", refusalOfAnOlderMember(servers).replaceFirst(".*: ", ""));
-            while (snapshots.list((in, name) -> !name.endsWith(".owner")).length == 0) {
-                Servers.pause();
-            }
         }
     }
 

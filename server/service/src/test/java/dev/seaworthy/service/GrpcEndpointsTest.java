@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
@@ -17,7 +16,6 @@ import dev.seaworthy.node.transport.ReloadedTls;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.grpc.GrpcServices;
 import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -42,7 +40,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -167,39 +164,6 @@ class GrpcEndpointsTest {
         try (Servers named = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(common))) {
             HostPort address = new HostPort("localhost", named.address(1).port());
             assertStaysOutside(GrpcEndpoints.connect(address, Optional.of(common)));
-        }
-    }
-
-    @Test
-    void followerReportsThatItRefusesTheLeadersCertificate(@TempDir Path other) throws Exception {
-        Optional<TlsFiles> files =
-                Optional.of(new Certificates(other.resolve("c")).certificate("c", "ip:127.0.0.1", "-1H"));
-        try (LogCapture said = new LogCapture(RelayChannels.class);
-                Servers three = new Servers(other, 3, Duration.ofSeconds(2), files)) {
-            long follower = three.awaitFollower();
-            three.stop(follower);
-            long leader = three.awaitLeader();
-            HostPort elsewhere = new HostPort("localhost", three.address(leader).port());
-            ServiceTuning tuning = new ServiceTuning(
-                    Map.of(),
-                    Map.of(leader, elsewhere),
-                    ServiceTuning.SNAPSHOT_ENTRIES,
-                    ServiceTuning.ELECTION_TIMEOUT);
-            try (KvServer one = new KvServer(
-                    three.options(follower, files, three.address(follower), false),
-                    tuning,
-                    null,
-                    Capabilities.FORWARDING)) {
-                while (one.leaderId() != leader) {
-                    Servers.pause();
-                }
-                Status status = putThrough(GrpcEndpoints.connect(one.clientAddress(), files));
-                String why = "node " + leader + " leads, and cannot be reached at " + elsewhere
-                        + ": its certificate is not valid for the host name or address used here";
-                assertEquals(Status.Code.UNAVAILABLE, status.getCode());
-                assertEquals("etcdserver: no leader", status.getDescription());
-                said.await("requests cannot be forwarded: " + why);
-            }
         }
     }
 

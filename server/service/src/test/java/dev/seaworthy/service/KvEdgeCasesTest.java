@@ -53,7 +53,8 @@ class KvEdgeCasesTest {
 
     private static void assertRefused(Status expected, Executable call) {
         Status actual = assertThrows(StatusRuntimeException.class, call).getStatus();
-        assertTrue(EtcdErrors.matches(actual, expected), actual::toString);
+        assertEquals(expected.getCode(), actual.getCode());
+        assertEquals(expected.getDescription(), actual.getDescription());
     }
 
     @Test

@@ -84,7 +84,7 @@ class LeaderRequirementTest {
 
     @Test
     void streamsOutlastThreeOfTheConfiguredElectionTimeouts() {
-        ServiceTuning slow = new ServiceTuning(Map.of(), Map.of(), 1, Duration.ofMillis(1_100));
+        ServiceTuning slow = new ServiceTuning(Map.of(), 1, Duration.ofMillis(1_100));
 
         assertEquals(
                 3_300_000_000L,

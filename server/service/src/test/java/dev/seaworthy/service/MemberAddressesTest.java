@@ -122,7 +122,7 @@ class MemberAddressesTest {
                 "test",
                 Optional.empty());
         ServiceTuning tuning =
-                new ServiceTuning(routes, Map.of(), ServiceTuning.SNAPSHOT_ENTRIES, ServiceTuning.ELECTION_TIMEOUT);
+                new ServiceTuning(routes, ServiceTuning.SNAPSHOT_ENTRIES, ServiceTuning.ELECTION_TIMEOUT);
         MemberAddresses addresses = new MemberAddresses(1, options, tuning, Runnable::run);
         addresses.setListener(Configuration.ofVoters(List.of(SELF, OTHER)), (now, otherwise) -> {});
         return addresses;

@@ -3,28 +3,13 @@ package dev.seaworthy.service;
 import static dev.seaworthy.service.AnyMethod.OK;
 import static dev.seaworthy.service.AnyMethod.outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.etcd.LeaseGrantRequest;
-import dev.seaworthy.etcd.LeaseGrpc;
-import dev.seaworthy.node.RaftNode;
-import dev.seaworthy.service.backup.InitialState;
-import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.LogStoreKind;
-import dev.seaworthy.storage.StoreIdentity;
-import dev.seaworthy.storage.files.Directories;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("e2e")
 class MemberDownTest {
-    private static final LeaseGrantRequest GRANT =
-            LeaseGrantRequest.newBuilder().setTTL(60).build();
 
     @TempDir
     Path home;
@@ -56,43 +39,9 @@ class MemberDownTest {
     }
 
     @Test
-    void memberThatWasNeverStartedIsNoObstacle() throws Exception {
-        servers.start(1);
-        servers.start(2);
-        assertEverythingIsAllowed();
-    }
-
-    @Test
-    void inANewClusterNoMemberThatIsDownIsAnObstacle() throws Exception {
-        List<StoreIdentity> identities = LongStream.rangeClosed(1, 3)
-                .mapToObj(node -> DataDirectory.identityOf(servers.data(node)))
-                .toList();
-        Configuration founders = Configuration.ofVoters(
-                identities.stream().map(StoreIdentity::member).toList());
-        for (StoreIdentity identity : identities) {
-            Path data = servers.data(identity.member().nodeId());
-            Directories.delete(data);
-            InitialState.format(data, identity, founders, LogStoreKind.SEGMENTS);
-        }
+    void memberThatIsDownIsNoObstacle() throws Exception {
         runAllAndRestartTwo();
         assertEverythingIsAllowed();
-    }
-
-    @Test
-    void memberThatMayRunTheFirstReleaseIsNamed() throws Exception {
-        runAllAndRestartTwo();
-        Status unheard = grantFailure(servers.awaitFollower());
-        assertEquals(Status.Code.UNAVAILABLE, unheard.getCode());
-        assertTrue(unheard.getDescription().contains("has not heard from member 3"), unheard::toString);
-
-        RaftNode older = servers.startAnnouncing(3, Capabilities.NONE);
-        try (older) {
-            Status lacking;
-            do {
-                lacking = grantFailure(servers.awaitFollower());
-            } while (lacking.getCode() == Status.Code.UNAVAILABLE);
-            assertTrue(lacking.getDescription().contains("member 3 runs an older release"), lacking::toString);
-        }
     }
 
     @Test
@@ -104,12 +53,6 @@ class MemberDownTest {
         assertEquals(OK, outcome(servers.channel(3), "KV/Range", "key: 'k'"));
         String outcome = outcome(servers.channel(leader), "StateMachine/Open", "");
         assertTrue(outcome.contains("member 3 runs without the state machine"), outcome);
-    }
-
-    private Status grantFailure(long node) {
-        var leases = LeaseGrpc.newBlockingStub(servers.channel(node)).withWaitForReady();
-        return assertThrows(StatusRuntimeException.class, () -> leases.leaseGrant(GRANT))
-                .getStatus();
     }
 
     /** Afterwards, no running member has heard from the third, although it has run. */

@@ -75,7 +75,8 @@ class RangeStreamTest {
     private static void assertRefused(Status expected, Channel channel, RangeRequest.Builder request) {
         Status actual = assertThrows(StatusRuntimeException.class, () -> stream(channel, request))
                 .getStatus();
-        assertTrue(EtcdErrors.matches(actual, expected), actual::toString);
+        assertEquals(expected.getCode(), actual.getCode());
+        assertEquals(expected.getDescription(), actual.getDescription());
     }
 
     @Test

@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.etcd.LeaseGrantRequest;
-import dev.seaworthy.etcd.LeaseGrpc;
-import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.etcd.MoveLeaderRequest;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
@@ -19,7 +15,6 @@ import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
-import dev.seaworthy.node.RaftNode;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
@@ -49,7 +44,6 @@ class RequestSizeOptionsTest {
     private static final int MIB = 1 << 20;
     private static final ApiOptions RAISED =
             ApiOptions.DEFAULT.withMaxRequestBytes(6 * MIB).withMaxTxnOps(10_000);
-    private static final int OF_SECOND_RELEASE = Capabilities.STORE_LEASES | Capabilities.STORE_USERS;
     private static final String TOO_LARGE = "etcdserver: request is too large";
     private static final String TOO_MANY = "etcdserver: too many operations in txn request";
 
@@ -127,50 +121,6 @@ class RequestSizeOptionsTest {
     }
 
     @Test
-    void firstLargeTransactionWaitsForEveryMemberAndThenExcludesOlderReleases() throws Exception {
-        startCluster(3, RAISED);
-        servers.cluster(3)
-                .memberUpdate(MemberUpdateRequest.newBuilder()
-                        .setID(3)
-                        .setName("third")
-                        .build());
-        LeaseGrpc.newBlockingStub(servers.channel(1))
-                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build());
-        for (long node = 3; node >= 1; node--) {
-            servers.stop(node);
-        }
-        startNode(1, RAISED);
-        startNode(2, RAISED);
-        assertEquals(0, count(1));
-        String unheard = failureOfLargeTransaction().getDescription();
-        assertTrue(unheard.contains("has not heard from member 3"), unheard);
-
-        RaftNode older = servers.startAnnouncing(3, OF_SECOND_RELEASE);
-        try (older) {
-            Status lacking;
-            do {
-                lacking = failureOfLargeTransaction();
-            } while (lacking.getCode() == Status.Code.UNAVAILABLE);
-            assertTrue(lacking.getDescription().contains("member 3 runs an older release"), lacking::toString);
-            assertTrue(servers.kv(1).put(putOf(3 * MIB)).hasHeader(), "every release applies large values");
-        }
-
-        startNode(3, RAISED);
-        assertEquals(1, count(3));
-        assertTrue(servers.kv(3).txn(puts(200)).getSucceeded());
-        servers.stop(3);
-        assertEquals(201, count(1));
-        assertEquals(201, count(2));
-        assertTrue(servers.kv(1).txn(puts(200)).getSucceeded(), "a member that is down is no obstacle any more");
-        try (RaftNode downgraded = servers.startAnnouncing(3, OF_SECOND_RELEASE)) {
-            // Without the second member, the first one keeps or finds a leader only with the vote of the third.
-            servers.stop(2);
-            servers.awaitNoLeader(1);
-            assertEquals(0, downgraded.leaderId());
-        }
-    }
-
-    @Test
     void jsonFollowsBothOptions() throws Exception {
         startCluster(1, RAISED);
         assertEquals(
@@ -209,7 +159,7 @@ class RequestSizeOptionsTest {
         assertEquals(
                 ServiceTuning.ELECTION_TIMEOUT,
                 ServiceTuning.DEFAULT.withApi(RAISED).effectiveElectionTimeout());
-        ServiceTuning quick = new ServiceTuning(Map.of(), Map.of(), 100, Duration.ofMillis(10));
+        ServiceTuning quick = new ServiceTuning(Map.of(), 100, Duration.ofMillis(10));
         assertEquals(Duration.ofMillis(10), quick.effectiveElectionTimeout());
     }
 
@@ -251,11 +201,6 @@ class RequestSizeOptionsTest {
                     .moveLeader(
                             MoveLeaderRequest.newBuilder().setTargetID(target).build());
         }
-    }
-
-    private Status failureOfLargeTransaction() {
-        return assertThrows(StatusRuntimeException.class, () -> servers.kv(1).txn(puts(129)))
-                .getStatus();
     }
 
     private static void assertRefused(String text, Executable request) {

@@ -1,7 +1,6 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.LoginInterceptor;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.StateMachine;
@@ -10,15 +9,12 @@ import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
-import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.OpsOptions;
-import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.directory.RuntimeMarker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -32,7 +28,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,37 +153,6 @@ final class Servers implements AutoCloseable {
     void start(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
         ServiceOptions options = options(node, tls, clients.get(node), false);
         running.put(node, machine == null ? KvServer.start(options, tuning) : KvServer.start(options, tuning, machine));
-    }
-
-    /** Starts a node that sends and takes writes at client ports, as release 0.2.0 does, and not in frames. */
-    void startRelaying(long node, ServiceTuning tuning) throws IOException {
-        startRelaying(node, tuning, application);
-    }
-
-    void startRelaying(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
-        ServiceOptions options = options(node, tls, clients.get(node), false);
-        running.put(
-                node, new KvServer(options, tuning, machine == null ? null : machine.get(), Capabilities.FORWARDING));
-    }
-
-    /**
-     * Runs a stopped node as a replica without a client port that announces other capabilities, as an older release.
-     */
-    RaftNode startAnnouncing(long node, int capabilities) throws IOException {
-        TreeMap<Long, HostPort> others = new TreeMap<>(peers);
-        others.remove(node);
-        // Older releases ignore the marker.
-        Path marker = Files.writeString(data(node).resolve("runtime"), RuntimeMarker.NODE);
-        RaftNode started = RaftNode.builder()
-                .identity(CLUSTER, DataDirectory.identityOf(data(node)).member())
-                .directory(data(node))
-                .stateMachine(new CompositeStateMachine(directory -> {}, null))
-                .announcing(capabilities)
-                .listen(peers.get(node))
-                .addresses(others)
-                .start();
-        Files.writeString(marker, RuntimeMarker.SERVER);
-        return started;
     }
 
     /** The sum of the series of a gauge, or of a counter without its suffix. */

@@ -3,7 +3,6 @@ package dev.seaworthy.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.etcd.AuthEnableRequest;
@@ -15,24 +14,15 @@ import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
-import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
-import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.protocol.EtcdErrors;
-import io.grpc.Server;
 import io.grpc.Status;
-import io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -84,44 +74,6 @@ class StateMachineRoleTest {
         assertEquals(2, root.execute(command.build()).getResult().byteAt(0));
         // For another cluster's session, the member answers without proposing anything.
         assertDenied(ann.execute(command.setClusterId(Servers.CLUSTER + 1).build()));
-    }
-
-    @Test
-    void aCommandThatWaitsForALeaderIsRefusedOnceItsUserLosesTheRole() throws Exception {
-        start(3);
-        CompletableFuture<Void> waiting = new CompletableFuture<>();
-        Server deposed = deposedLeader(waiting);
-        try {
-            long follower = leader % 3 + 1;
-            Map<Long, HostPort> routes = Map.of(leader, new HostPort("127.0.0.1", deposed.getPort()));
-            servers.stop(follower);
-            // With a long election timeout, so that it does not come to lead on a busy machine.
-            servers.startRelaying(
-                    follower,
-                    new ServiceTuning(Map.of(), routes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1)),
-                    Counter::new);
-            var answer =
-                    StateMachineGrpc.newFutureStub(servers.as("ann", follower)).open(OPEN);
-            waiting.get();
-            revoke();
-            assertDenied(answer);
-        } finally {
-            deposed.shutdownNow();
-        }
-    }
-
-    /** A server that answers every forwarded request with an error that makes the member look for the leader again. */
-    private static Server deposedLeader(CompletableFuture<Void> asked) throws IOException {
-        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(new StateMachineGrpc.StateMachineImplBase() {
-                    @Override
-                    public void open(OpenRequest request, StreamObserver<OpenResponse> member) {
-                        member.onError(ExecutionTracker.notExecuted(EtcdErrors.NOT_LEADER));
-                        asked.complete(null);
-                    }
-                })
-                .build()
-                .start();
     }
 
     private void start(int nodes) throws Exception {

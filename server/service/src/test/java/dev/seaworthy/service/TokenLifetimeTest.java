@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseLeasesRequest;
-import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TokenLifetimeTest {
     private static final ServiceTuning SHORT_LIVED =
             ServiceTuning.DEFAULT.withApi(ApiOptions.DEFAULT.withAuthTokenTtl(Duration.ofSeconds(3)));
+
+    /** By then an unused token has expired, even after one extension. */
+    private static final long UNUSED_NANOS = Duration.ofSeconds(8).toNanos();
 
     @TempDir
     Path home;
@@ -43,9 +45,8 @@ class TokenLifetimeTest {
             String idle = Users.login(member, "idle", "pw");
             var stream = AnyMethod.start(Users.withToken(member, streaming), "Lease/LeaseKeepAlive", "ID: 1");
 
-            // A forwarded call does not count as a use. The idle token is the youngest, so the others are due, too.
-            Channel probe = Users.withHeader(Users.withToken(member, idle), RelayChannels.RELAYED, "true");
-            while (status(probe).equals(OK)) {
+            // Asking whether a token is still valid would be a use of it.
+            for (long end = System.nanoTime() + UNUSED_NANOS; System.nanoTime() - end < 0; ) {
                 assertEquals(OK, status(Users.withToken(member, unary)));
                 assertEquals(OK, stream.next());
                 stream.send("ID: 1");
@@ -59,11 +60,11 @@ class TokenLifetimeTest {
             assertEquals(0, leases.getLeasesCount());
 
             // By now the first extension of root's token has ended, too, unless it was renewed.
-            probe = Users.withHeader(Users.withToken(member, streaming), RelayChannels.RELAYED, "true");
-            while (status(probe).equals(OK)) {
+            for (long end = System.nanoTime() + UNUSED_NANOS; System.nanoTime() - end < 0; ) {
                 assertEquals(OK, status(root));
                 Servers.pause();
             }
+            assertEquals("etcdserver: invalid auth token", status(Users.withToken(member, streaming)));
             assertEquals(OK, status(Users.withToken(member, unary)));
         }
     }

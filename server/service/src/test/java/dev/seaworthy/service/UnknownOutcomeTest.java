@@ -1,8 +1,6 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,11 +15,8 @@ import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.protocol.EtcdErrors;
-import dev.seaworthy.service.relay.RelayChannels;
-import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -49,7 +43,6 @@ import org.junit.jupiter.api.Timeout;
 class UnknownOutcomeTest {
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
-    private static final long SECONDS_10 = TimeUnit.SECONDS.toNanos(10);
 
     private final AtomicInteger calls = new AtomicInteger();
     private final ServerThreads threads = new ServerThreads(1);
@@ -61,35 +54,6 @@ class UnknownOutcomeTest {
             server.shutdownNow();
         }
         threads.shutdown();
-    }
-
-    @Test
-    void requestThatWasNeverSentIsNotExecuted() throws Exception {
-        StatusRuntimeException failure = forward(nobody());
-        assertTrue(failure.getTrailers().containsKey(ExecutionTracker.NOT_EXECUTED));
-        assertEquals(Status.Code.UNAVAILABLE, failure.getStatus().getCode());
-    }
-
-    @Test
-    void requestThatALeaderReceivedBeforeFailingMayHaveBeenExecuted() throws Exception {
-        StatusRuntimeException failure = forward(server(client -> server.shutdownNow()));
-        assertEquals(Status.Code.UNKNOWN, failure.getStatus().getCode());
-        assertEquals("etcdserver: request timed out", failure.getStatus().getDescription());
-        assertFalse(failure.getTrailers() != null && failure.getTrailers().containsKey(ExecutionTracker.NOT_EXECUTED));
-    }
-
-    @Test
-    void unavailableWithoutDetailsMayHaveBeenExecuted() throws Exception {
-        StatusRuntimeException failure = forward(server(client -> client.onError(Status.UNAVAILABLE.asException())));
-        assertEquals(Status.Code.UNKNOWN, failure.getStatus().getCode());
-    }
-
-    @Test
-    void refusalMarkedAsNotExecutedKeepsItsMark() throws Exception {
-        StatusRuntimeException failure =
-                forward(server(client -> client.onError(ExecutionTracker.notExecuted(EtcdErrors.NOT_LEADER))));
-        assertEquals("etcdserver: not leader", failure.getStatus().getDescription());
-        assertTrue(failure.getTrailers().containsKey(ExecutionTracker.NOT_EXECUTED));
     }
 
     @Test
@@ -188,26 +152,6 @@ class UnknownOutcomeTest {
                 client.read(KVGrpc.getPutMethod(), PUT, piece -> {});
                 assertEquals(2, calls.get());
             }
-        }
-    }
-
-    private static StatusRuntimeException forward(HostPort leader) throws Exception {
-        try (RelayChannels forwarding =
-                new RelayChannels(Servers.CLUSTER, node -> leader, UnknownOutcomeTest::connect)) {
-            ExecutionException failure = assertThrows(
-                    ExecutionException.class,
-                    () -> forwarding
-                            .send(1, KVGrpc.getPutMethod(), PUT, null, SECONDS_10)
-                            .get());
-            return assertInstanceOf(StatusRuntimeException.class, failure.getCause());
-        }
-    }
-
-    private static ManagedChannel connect(HostPort address) {
-        try {
-            return GrpcEndpoints.connect(address, Optional.empty());
-        } catch (IOException e) {
-            throw new AssertionError(e);
         }
     }
 

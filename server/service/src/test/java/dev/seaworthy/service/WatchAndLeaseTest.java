@@ -451,7 +451,7 @@ class WatchAndLeaseTest {
             one.awaitLeader();
             one.stop(1);
             ServiceOptions options = one.options(1, Optional.empty(), one.address(1), false);
-            ServiceTuning often = new ServiceTuning(Map.of(), Map.of(), 1, ServiceTuning.ELECTION_TIMEOUT);
+            ServiceTuning often = new ServiceTuning(Map.of(), 1, ServiceTuning.ELECTION_TIMEOUT);
             for (int i = 0; i < 3; i++) {
                 try (KvServer server = KvServer.start(options, often)) {
                     for (int j = 0; j < 10; j++) {

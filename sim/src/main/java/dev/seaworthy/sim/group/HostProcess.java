@@ -138,7 +138,6 @@ public final class HostProcess implements HostObserver {
                                     JoinRequests.addressOf(machine.id),
                                     clients,
                                     cluster.plans.zoneOf(machine.id)),
-                            true,
                             records -> {});
         }
         Oracles catalog = cluster.catalogGroup.oracles;

@@ -49,7 +49,6 @@ final class ApplicationServer implements ServerObserver {
         // The calls of an application need no workers, passwords or URLs.
         ServerPorts ports = new ServerPorts(
                 null,
-                null,
                 new SimCryptography(draws),
                 url -> null,
                 this,

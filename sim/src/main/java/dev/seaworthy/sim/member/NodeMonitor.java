@@ -56,7 +56,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
 
     /** A process starts with what its disk holds. Returns the observer of its replica. */
     ReplicaObserver started(Restored restored, ReplicaOptions replica) {
-        snapshotDemand = new SnapshotDemandOracle(world.scenario(), node.id, world);
+        snapshotDemand = new SnapshotDemandOracle(node.id, world);
         if (InitialMembersDigest.differ(InitialMembersDigest.of(restored), InitialMembersDigest.of(cluster.founders))) {
             // The transport would refuse all connections of this member.
             world.report(

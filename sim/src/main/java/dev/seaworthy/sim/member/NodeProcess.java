@@ -13,7 +13,6 @@ import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.MemberHealth;
 import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.health.ProcessHealth;
-import dev.seaworthy.engine.host.FeatureNegotiator;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -128,13 +127,12 @@ final class NodeProcess {
      */
     void restore(Restored restored) {
         cluster.oracles.onStarted(id, node.storage.durable().withAllPayloads(restored));
-        int capabilities = (server == null ? Capabilities.ALL : server.capabilities()) | Capabilities.LATENCY_PROBES;
+        int capabilities = Capabilities.ALL | (core == null ? 0 : Capabilities.SERVED_REPLICA | core.capabilities());
         StateMachine hosted = stateMachine == null ? machine : stateMachine;
         List<ReplicaExtension> extensions = core == null ? List.of() : core.extensions();
         if (applicationServer != null) {
             hosted = core.stateMachine();
             extensions = node.application().stoppable(extensions);
-            capabilities |= Capabilities.FULL_DISK_NOTICES | core.capabilities();
         } else if (node.application() != null) {
             hosted = node.application().hosted();
             extensions = node.application()
@@ -148,11 +146,6 @@ final class NodeProcess {
         ReplicaOptions options = cluster.options(node.member(), incarnation, capabilities);
         ReplicaObserver observer = node.monitor.started(restored, options);
         boolean isRaftNode = core == null && node.application() == null;
-        if (isRaftNode) {
-            // It has the features that the monitor was told of, but does not announce them as bits.
-            options = cluster.options(node.member(), incarnation, Capabilities.ALL);
-            extensions = List.of(FeatureNegotiator.withApplicationBits());
-        }
         extensions = core == null ? DigestChecker.addTo(extensions, digestsOf(hosted)) : extensions;
         hosted = isRaftNode ? BackgroundRestore.ifAllowed(hosted) : hosted;
         Ports ports = new Ports(node.storage.log(), node.storage.snapshotStore(), transport, hosted, observer);

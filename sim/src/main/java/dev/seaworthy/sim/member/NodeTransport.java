@@ -108,7 +108,7 @@ final class NodeTransport implements Transport {
 
     /** Without newer capabilities, which would change the fate of every frame in a saved scenario. */
     private int checksumOf(ByteBuffer frame) {
-        int capabilities = process.capabilities() & ~(Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES);
+        int capabilities = process.capabilities() & ~Capabilities.SERVED_REPLICA;
         return InFlightFrame.decodeSent(frame).encode(capabilities)[0].getInt(Integer.BYTES);
     }
 

@@ -94,7 +94,7 @@ final class ServedCluster implements Environment {
                 cluster.node(1 + (int) (++connectionReports % scenario().nodes()));
         for (SimNode peer : cluster.nodes) {
             if (peer.isUp() && oracles.removals().isOutsider(peer.id) && member.isUp() && member.id != peer.id) {
-                server(member.id).onPeerConnected(peer.member(), peer.process().capabilities());
+                server(member.id).onPeerConnected(peer.member());
             }
         }
     }

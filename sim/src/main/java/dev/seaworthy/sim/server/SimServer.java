@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.digest.DigestChecker;
@@ -86,12 +85,10 @@ public final class SimServer {
         watches = new WatchThread(world, this, machine.store().view(), draws);
         ServerPorts ports = new ServerPorts(
                 this::submitJob,
-                null,
                 new SimCryptography(draws),
                 url -> url.startsWith(SCHEME) ? url.substring(SCHEME.length()) : null,
                 new Observer(),
-                () -> 0,
-                // Its applications have no evaluator, so only a database uses these, with its own workers.
+                () -> 0, // Its applications have no evaluator, so only a database uses these, with its own workers.
                 EvaluationPorts.ofMember(null, failure -> {}, EvaluationLimits.DEFAULT));
         core = new ServerCore(options(incarnation), machine, ports, digests.apply(machine));
     }
@@ -127,11 +124,6 @@ public final class SimServer {
     /** The core, which the process runs in place of its replica. */
     public ServerCore core() {
         return core;
-    }
-
-    /** The capabilities that the process announces. */
-    public int capabilities() {
-        return Capabilities.ALL | Capabilities.FULL_DISK_NOTICES | core.capabilities();
     }
 
     /** Whether it has yet to catch up for the first time. */
@@ -174,8 +166,8 @@ public final class SimServer {
     }
 
     /** The transport reports that a node is connected. */
-    public void onPeerConnected(Member peer, int peerCapabilities) {
-        input(() -> core.onPeerConnected(peer, peerCapabilities));
+    public void onPeerConnected(Member peer) {
+        input(() -> core.onPeerConnected(peer));
     }
 
     /** When the last step of a large command ends, in virtual time. */

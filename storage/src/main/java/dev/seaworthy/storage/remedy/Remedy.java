@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The next step of a repair. Messages print it, and tests carry it out. Immutable. */
 public sealed interface Remedy {
@@ -177,13 +176,10 @@ public sealed interface Remedy {
     }
 
     /** Replace a group by a backup. */
-    record RestoreGroup(Path file, List<Long> hosts, List<Long> lost) implements Remedy {
+    record RestoreGroup(Path file, List<Long> hosts) implements Remedy {
         @Override
         public List<List<String>> commands() {
-            return List.of(Stream.concat(
-                            Stream.of("snapshot", "restore", file.toString(), "--replace", "--hosts", joined(hosts)),
-                            lost.isEmpty() ? Stream.empty() : Stream.of("--lost", joined(lost)))
-                    .toList());
+            return List.of(List.of("snapshot", "restore", file.toString(), "--replace", "--hosts", joined(hosts)));
         }
 
         @Override

@@ -74,7 +74,7 @@ final class GroupRollback implements Trial {
             });
         }
         operator.results.clear();
-        new GroupRestore(null, null, /* replace= */ true, List.of())
+        new GroupRestore(null, null, /* replace= */ true)
                 .run(BackupFiles.verify(backup, operator), cluster.endpoints(), operator);
         if (operator.results.stream().anyMatch(it -> it.hosts().isEmpty())) {
             throw new IOException(operator.warnings.toString());
@@ -106,10 +106,10 @@ final class GroupRollback implements Trial {
         assertCompletes(() -> new GroupSave(Optional.of(GroupCatalog.GROUP_ID), /* allowStale= */ false, operator)
                 .fromHosts(hosts, ofCatalog));
         Mistakes.refuseAll(List.of(
-                () -> new GroupRestore(null, null, /* replace= */ true, List.of())
+                () -> new GroupRestore(null, null, /* replace= */ true)
                         .run(BackupFiles.verify(ofCatalog, operator), hosts, operator),
-                () -> new GroupRestore(null, null, /* replace= */ false, List.of()).run(files, hosts, operator),
-                () -> new GroupRestore(UNKNOWN_ID, List.of(UNKNOWN_ID), /* replace= */ true, List.of())
+                () -> new GroupRestore(null, null, /* replace= */ false).run(files, hosts, operator),
+                () -> new GroupRestore(UNKNOWN_ID, List.of(UNKNOWN_ID), /* replace= */ true)
                         .run(files, hosts, operator),
                 () -> new GroupSave(Optional.of(UNKNOWN_ID), /* allowStale= */ true, operator)
                         .fromHosts(hosts, backup.resolveSibling("none")),
@@ -122,7 +122,7 @@ final class GroupRollback implements Trial {
     public void check(SimFileSystem files) {
         SweptCluster cluster = start(files);
         // Without --replace, a repetition cannot know that the groups are those of this backup.
-        Mistakes.refuseAll(List.of(() -> new GroupRestore(null, null, /* replace= */ false, List.of())
+        Mistakes.refuseAll(List.of(() -> new GroupRestore(null, null, /* replace= */ false)
                 .run(
                         BackupFiles.verify(Layouts.homeOf(files).resolve("backup"), operator),
                         cluster.endpoints(),

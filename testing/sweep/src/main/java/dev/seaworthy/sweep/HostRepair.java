@@ -189,7 +189,7 @@ final class HostRepair implements Trial {
         for (Operator.Result failed : List.copyOf(operator.results)) {
             Remedy remedy = failed.remedy().orElse(null);
             if (remedy instanceof Remedy.RestoreGroup other) {
-                new GroupRestore(null, other.hosts(), /* replace= */ true, other.lost())
+                new GroupRestore(null, other.hosts(), /* replace= */ true)
                         .run(BackupFiles.verify(other.file(), operator), cluster.endpoints(), operator);
             } else if (remedy instanceof Remedy.SaveStoppedGroup stopped) {
                 cluster.host(stopped.nodeId()).stop();
@@ -217,7 +217,7 @@ final class HostRepair implements Trial {
 
     private void restore(Path backup, SweptCluster cluster) throws IOException {
         try {
-            new GroupRestore(null, List.of(1L), /* replace= */ true, lost)
+            new GroupRestore(null, List.of(1L), /* replace= */ true)
                     .run(BackupFiles.verify(backup, operator), cluster.endpoints(), operator);
         } catch (HostCallException e) {
             operator.onWarning(e.getMessage());

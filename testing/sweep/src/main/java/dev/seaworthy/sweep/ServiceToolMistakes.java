@@ -70,7 +70,7 @@ final class ServiceToolMistakes {
             refuseAll(List.of(() -> stopped.saveWithoutRules(ANY_SERVICE, home.resolve("none"))));
             stopped.save(SweptMember.machine(isDurable), backup);
         }
-        GroupRestore toGroup = new GroupRestore(GROUP, List.of(1L), /* replace= */ false, List.of());
+        GroupRestore toGroup = new GroupRestore(GROUP, List.of(1L), /* replace= */ false);
         refuseAll(List.of(
                 () -> read(home.resolve("missing"), OptionalLong.empty()),
                 () -> read(data, OptionalLong.of(GroupCatalog.GROUP_ID)),
@@ -78,8 +78,8 @@ final class ServiceToolMistakes {
                 () -> read(data, OptionalLong.empty()),
                 () -> read(backup, OptionalLong.of(GROUP)),
                 () -> read(backup, OptionalLong.empty()),
-                () -> upload(backup, new GroupRestore(null, null, false, List.of()), true, null),
-                () -> upload(backup, new GroupRestore(GROUP, null, false, List.of()), true, null),
+                () -> upload(backup, new GroupRestore(null, null, false), true, null),
+                () -> upload(backup, new GroupRestore(GROUP, null, false), true, null),
                 () -> upload(backup, toGroup, /* acceptsStoreLoss= */ false, null),
                 () -> upload(backup, toGroup, true, ANY_SERVICE)));
 
@@ -102,7 +102,7 @@ final class ServiceToolMistakes {
         save(data, Optional.of(GROUP), one);
         save(data, Optional.of(GroupCatalog.GROUP_ID), catalog);
         Set<String> before = MemberRepair.contentsIn(all);
-        GroupRestore inPlace = new GroupRestore(null, null, /* replace= */ true, List.of());
+        GroupRestore inPlace = new GroupRestore(null, null, /* replace= */ true);
         refuseAll(List.of(
                 () -> read(data, OptionalLong.empty()),
                 () -> read(all, OptionalLong.empty()),

@@ -40,8 +40,6 @@ public enum ReplicaProbe {
     LEADER_REMOVES_ITSELF,
     /** A change is requested before the leader has committed an entry of its term. */
     CHANGE_BEFORE_FIRST_COMMIT,
-    /** A change needs a capability that a member lacks. */
-    CHANGE_NEEDS_UPGRADE,
     /** A replica has recovered the entries that its disk lost. */
     LOST_ENTRIES_RECOVERED,
     /** A follower removes entries that conflict with the log of the leader. */

@@ -21,7 +21,6 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>All methods require a state in which authentication is enabled.
  */
 public final class Tokens {
-    private static final long RELAY_TTL_SECONDS = 3600;
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final String ALGORITHM = "HmacSHA256";
     private static final int PARTS = 4;
@@ -33,11 +32,6 @@ public final class Tokens {
         long lastSecond = clusterNanos / SECOND_NANOS + ttlSeconds;
         String claim = base64(user.user().getBytes(StandardCharsets.UTF_8)) + "." + user.since() + "." + lastSecond;
         return new Credentials.Token(claim + "." + base64(signature(claim, auth)));
-    }
-
-    /** Returns a token with which a member relays one request of a user. */
-    public static Credentials.Token forRelay(Identity user, AuthState auth, long clusterNanos) {
-        return issue(user, auth, clusterNanos, RELAY_TTL_SECONDS);
     }
 
     /** Returns the user whom a token names, or null if it is not valid in this state at any time. */

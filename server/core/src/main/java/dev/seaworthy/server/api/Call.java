@@ -7,8 +7,6 @@ package dev.seaworthy.server.api;
  * @param bytes the size of the client's message, which is kept in memory until the call ends
  * @param timeoutNanos how long the client waits; {@link #NO_TIMEOUT} if it has set no timeout
  * @param requiresLeader whether the call is to end when this member knows no leader
- * @param relayed whether another member has sent the call through a {@link dev.seaworthy.server.port.Relay}. It is not
- *     sent on again
  * @param <R> the value of a successful outcome
  */
 public record Call<R>(
@@ -17,18 +15,17 @@ public record Call<R>(
         long connection,
         long bytes,
         long timeoutNanos,
-        boolean requiresLeader,
-        boolean relayed) {
+        boolean requiresLeader) {
     /** The timeout of a client that waits indefinitely. */
     public static final long NO_TIMEOUT = Long.MAX_VALUE;
 
     /** This call with another timeout. */
     public Call<R> withTimeout(long nanos) {
-        return new Call<>(request, credentials, connection, bytes, nanos, requiresLeader, relayed);
+        return new Call<>(request, credentials, connection, bytes, nanos, requiresLeader);
     }
 
     /** A small call without timeout, such as a message on an open stream. */
     public static <R> Call<R> of(Request<R> request, Credentials credentials, long connection) {
-        return new Call<>(request, credentials, connection, 0, NO_TIMEOUT, false, false);
+        return new Call<>(request, credentials, connection, 0, NO_TIMEOUT, false);
     }
 }

@@ -26,9 +26,7 @@ public enum Cause {
     /** The server has a bug, which it has reported to its observer. */
     INTERNAL_ERROR,
 
-    /** A member runs a release that lacks what the call needs. */
-    MEMBER_RUNS_OLDER_RELEASE,
-    /** The leader has not heard from a member, and so does not know its release. */
+    /** A leader of release 0.6.0 has not heard from a member, and so does not know its release. */
     MEMBER_UNHEARD,
     MEMBER_LACKS_STATE_MACHINE,
     /** This member runs no state machine beside its store. */
@@ -56,9 +54,6 @@ public enum Cause {
     AUTHENTICATION_FAILED,
     AUTHENTICATION_DISABLED,
     PASSWORD_TOO_LONG,
-    /** The leader runs a release that takes passwords only in plain text. */
-    LEADER_LACKS_HASHED_PASSWORD,
-
     BAD_MEMBER_URLS,
     BAD_MEMBER_NAME,
     MEMBER_NOT_FOUND,
@@ -72,8 +67,6 @@ public enum Cause {
     LAST_VOTER,
     /** Too few of the voters after the change can be reached. */
     UNHEALTHY_CLUSTER,
-    /** A member does not support the change. */
-    CAPABILITY_MISSING,
     BAD_TRANSFEREE,
     TRANSFER_TIMED_OUT,
     /** A durable state machine could not write the checkpoint for a backup. */

@@ -29,12 +29,12 @@ public record AuthHandler(ServerContext server, Writer writer) {
     public void enable(AuthRequest.Enable request, ActiveCall<Void> call) {
         AuthCommand command =
                 new AuthCommand.Enable(server.ports().cryptography().secret());
-        writer.write(call, Write.of(command, call.user(), request, reply -> null));
+        writer.write(call, Write.of(command, call.user(), reply -> null));
     }
 
     /** Executes a command, whose permissions the state machine checks. */
     public void change(AuthRequest.Change request, ActiveCall<Void> call) {
-        writer.write(call, Write.of(request.command(), call.user(), request, reply -> null));
+        writer.write(call, Write.of(request.command(), call.user(), reply -> null));
     }
 
     /** Reads the status, which everyone may. */

@@ -38,8 +38,7 @@ public record Authenticator(ServerContext server, TokenLeases tokens) {
             Identity user = tokens.verify(token);
             return new Credentials.Verified(user, user == null ? null : token, user == null);
         }
-        // The certificate of a member that relays a call says nothing about its client.
-        if (auth.enabled() && call.credentials() instanceof Credentials.Certificate certificate && !call.relayed()) {
+        if (auth.enabled() && call.credentials() instanceof Credentials.Certificate certificate) {
             User user = auth.user(certificate.commonName());
             Identity identity = new Identity(certificate.commonName(), user == null ? 0 : user.since());
             return new Credentials.Verified(identity, null, false);

@@ -117,6 +117,6 @@ public final class PasswordHandler {
     }
 
     private void write(AuthCommand command, Request<Void> request, ActiveCall<Void> call) {
-        writer.write(call, Write.of(command, call.user(), request, reply -> null));
+        writer.write(call, Write.of(command, call.user(), reply -> null));
     }
 }

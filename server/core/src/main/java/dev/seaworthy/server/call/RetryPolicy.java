@@ -15,7 +15,7 @@ public final class RetryPolicy {
     /** Rejections that end when load or space allow it. Clients decide for themselves whether to wait for that. */
     private static final Set<Cause> BACKPRESSURE = EnumSet.of(Cause.TOO_MANY_REQUESTS, Cause.NO_SPACE);
 
-    /** A relay's credentials for root are rejected until this member has applied the latest change of root. */
+    /** This member's credentials for root are rejected until it has applied the latest change of root. */
     private static final Set<Cause> STALE_CREDENTIALS = EnumSet.of(Cause.INVALID_TOKEN, Cause.NOT_AUTHENTICATED);
 
     private RetryPolicy() {}
@@ -69,7 +69,6 @@ public final class RetryPolicy {
             case NOT_CAUGHT_UP -> Cause.LEARNER_NOT_READY;
             case VOTERS_MISSING -> Cause.UNHEALTHY_CLUSTER;
             case QUERY_FAILED -> Cause.QUERY_FAILED;
-            case CAPABILITY_MISSING -> Cause.CAPABILITY_MISSING;
             // All others pass with an election, a transfer or another membership change.
             default -> Cause.NO_LEADER;
         };

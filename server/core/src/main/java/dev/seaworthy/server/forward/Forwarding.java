@@ -1,6 +1,5 @@
 package dev.seaworthy.server.forward;
 
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.wire.FrameException;
@@ -58,14 +57,8 @@ public final class Forwarding implements ServedStore.Listener {
         sender = new FrameSender(server, transport, capabilities);
     }
 
-    /** Whether this member knows a leader that takes forwarded tasks. */
-    public boolean reachesLeader() {
-        Member leader = server.raft().leader();
-        return leader != null && server.raft().bothHave(leader, Capabilities.FORWARDING);
-    }
-
     /**
-     * Forwards a task, which requires {@link #reachesLeader}.
+     * Forwards a task, which requires a known leader.
      *
      * @param listener as for {@link TaskExecutor#execute}; not called after the task is abandoned
      */

@@ -27,11 +27,9 @@ import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.recovery.GroupBackup;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Captures replicas for backups, and restores groups. See {@link GroupServerCore} for the thread rule. */
 public final class BackupCalls {
@@ -55,19 +53,8 @@ public final class BackupCalls {
      *
      * @param nodeIds the hosts for the replicas, among them this one
      * @param replacedVersion the {@link GroupPlacement#version} that the group must have; 0 if it must not exist
-     * @param exemptNodeIds see {@link GroupRecovery#whyRestoreMayHalt}
      */
-    public record Target(long groupId, List<Long> nodeIds, long replacedVersion, List<Long> exemptNodeIds) {
-        public Target exempting(Collection<Long> more) {
-            return new Target(
-                    groupId,
-                    nodeIds,
-                    replacedVersion,
-                    Stream.concat(exemptNodeIds.stream(), more.stream())
-                            .distinct()
-                            .toList());
-        }
-    }
+    public record Target(long groupId, List<Long> nodeIds, long replacedVersion) {}
 
     private final GroupHost host;
     private final long clusterId;
@@ -229,11 +216,8 @@ public final class BackupCalls {
         List<Member> others = hosts.members().stream()
                 .filter(it -> target.nodeIds().contains(it.nodeId()) && !it.equals(self))
                 .toList();
-        Optional<String> mayHalt = host.recovery().whyRestoreMayHalt(hosts.members(), target.exemptNodeIds());
         if (others.size() != target.nodeIds().size() - 1) {
             done.accept(refused("send the backup to one of the hosts " + target.nodeIds()));
-        } else if (mayHalt.isPresent()) {
-            done.accept(refused("nothing was changed, because " + mayHalt.get()));
         } else if (host.disk() == DiskCondition.FULL) {
             done.accept(GroupReply.refusal(groupId, Reason.DISK_FULL, 0));
         } else {

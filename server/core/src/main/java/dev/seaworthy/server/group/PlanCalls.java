@@ -98,7 +98,7 @@ public final class PlanCalls {
                 done.accept(refused(objection));
                 return;
             }
-            // The first record rules out a rollback, so a dry run does without records where no host has a zone.
+            // A dry run does without records where no host has a zone.
             Optional<String> unknown = request.isDryRun()
                     ? host.placement().whyZonesAreUnknown()
                     : host.registry().requireRecords();

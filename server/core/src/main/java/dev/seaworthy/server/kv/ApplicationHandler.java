@@ -77,22 +77,18 @@ public record ApplicationHandler(ServerContext server, Writer writer) {
         LeaderTask task = new LeaderTask.Command(command, callerOf(call), EnumSet.of(LeaderTask.Trait.APPLICATION));
         Write.Decoder<ApplicationRequest.Submitted> decode = (result, leaderId) ->
                 result.map(bytes -> new ApplicationRequest.Submitted(SessionReply.decode(bytes), leaderId));
-        writer.write(
-                call.scope(),
-                new Write<>(task, request, decode, false, call.call().relayed()),
-                outcome -> {
-                    SessionReply reply = outcome instanceof Outcome.Done<ApplicationRequest.Submitted> done
-                            ? done.value().reply()
-                            : null;
-                    call.endWrite(outcome, reply == null ? 0 : reply.result().length);
-                });
+        writer.write(call.scope(), new Write<>(task, decode, false), outcome -> {
+            SessionReply reply = outcome instanceof Outcome.Done<ApplicationRequest.Submitted> done
+                    ? done.value().reply()
+                    : null;
+            call.endWrite(outcome, reply == null ? 0 : reply.result().length);
+        });
     }
 
     /** A typed service also gets the name of a certificate while authentication is disabled. Null if there is none. */
     private Identity callerOf(ActiveCall<?> call) {
         return call.user() == null
                         && call.call().credentials() instanceof Credentials.Certificate certificate
-                        && !call.call().relayed()
                         && server.store().application().evaluator() != null
                 ? new Identity(certificate.commonName(), 0)
                 : call.user();

@@ -26,7 +26,7 @@ public record KvHandler(ServerContext server, Writer writer, QueryExecutor queri
         queries.reserveFor(
                 request.operation(),
                 call,
-                () -> writer.write(call.scope(), Write.of(request, call.user()).forCall(call), outcome -> {
+                () -> writer.write(call.scope(), Write.of(request, call.user()), outcome -> {
                     long bytes = outcome instanceof Outcome.Done<KvReply> done
                             ? done.value().footprint()
                             : 0;
@@ -37,7 +37,7 @@ public record KvHandler(ServerContext server, Writer writer, QueryExecutor queri
     /** Compacts the history. */
     public void compact(KvRequest.CompactAt request, ActiveCall<Void> call) {
         if (request.revision() > 0) {
-            writer.write(call, Write.of(new Compact(request.revision()), call.user(), request, reply -> null));
+            writer.write(call, Write.of(new Compact(request.revision()), call.user(), reply -> null));
         } else if (request.revision() < 0) {
             call.reject(Cause.COMPACTED);
         } else {

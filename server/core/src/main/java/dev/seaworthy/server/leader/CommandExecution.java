@@ -1,7 +1,6 @@
 package dev.seaworthy.server.leader;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
-import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
@@ -21,9 +20,8 @@ import java.util.function.Consumer;
 /**
  * One command on the leader, from its checks to its outcome.
  *
- * <p>A command that not every release knows is proposed only when every member does: an earlier release would ignore
- * it, and its data would differ. The first such command of its kind is preceded by one that enables the kind
- * permanently.
+ * <p>The store refuses leases and large transactions until a command has enabled them, because its log may be from a
+ * release that did so. That command precedes the first of its kind.
  *
  * <p>{@link TaskExecutor#execute} describes the last three components.
  */
@@ -53,14 +51,11 @@ public record CommandExecution(
         } else if (rejectionCause != null) {
             listener.accept(new Outcome.Rejected<>(rejectionCause));
         } else if (has(Trait.LARGE_TRANSACTION) && !server.store().hasLargeTransactions()) {
-            ifAllSupport(Capabilities.STORE_LARGE_TRANSACTIONS, () -> enable(KvCodec.encodeEnableLargeTransactions()));
+            enable(KvCodec.encodeEnableLargeTransactions());
         } else if (has(Trait.MENTIONS_LEASES) && !server.view().hasLeases()) {
-            ifAllSupport(Capabilities.STORE_LEASES, () -> enable(KvCodec.encode(new LeaseCommand.Enable())));
-        } else if (has(Trait.AUTH_COMMAND)) {
-            ifAllSupport(Capabilities.STORE_USERS, this::propose);
+            enable(KvCodec.encode(new LeaseCommand.Enable()));
         } else if (has(Trait.APPLICATION) && !server.store().hasApplicationState()) {
-            // A member that is down now and comes back without the application halts at this command.
-            ifAllSupport(Capabilities.STATE_MACHINE, this::propose);
+            new ApplicationCheck(server, term, this::propose, listener).start();
         } else if (has(Trait.KEEPS_VALUES) && server.leads(term)) {
             proposeWithReservation();
         } else {
@@ -109,10 +104,6 @@ public record CommandExecution(
             return Cause.NO_STATE_MACHINE;
         }
         return command.rejectionCause(server.view().auth());
-    }
-
-    private void ifAllSupport(int capability, Runnable next) {
-        new CapabilityCheck(server, capability, term, next, listener).start();
     }
 
     private void enable(byte[] enabling) {

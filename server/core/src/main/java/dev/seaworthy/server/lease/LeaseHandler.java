@@ -1,7 +1,5 @@
 package dev.seaworthy.server.lease;
 
-import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvLimits;
@@ -16,7 +14,6 @@ import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.call.SeededIds;
-import dev.seaworthy.server.leader.CapabilityCheck;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Write;
@@ -44,7 +41,7 @@ public record LeaseHandler(ServerContext server, Writer writer, KeepAliveBatcher
         // A lease whose id the client has not learned holds no key, and expires: the client may ask for another.
         writer.write(
                 call.scope(),
-                write.forCall(call),
+                write,
                 outcome -> call.end(
                         generated && outcome instanceof Outcome.Unknown
                                 ? new Outcome.Unknown<>(Cause.TIMED_OUT)
@@ -53,7 +50,7 @@ public record LeaseHandler(ServerContext server, Writer writer, KeepAliveBatcher
 
     /** Revokes a lease. */
     public void revoke(LeaseRequest.Revoke request, ActiveCall<Void> call) {
-        writer.write(call, Write.of(new LeaseCommand.Revoke(request.id()), call.user(), request, reply -> null));
+        writer.write(call, Write.of(new LeaseCommand.Revoke(request.id()), call.user(), reply -> null));
     }
 
     /** Renews a lease with the next batch. */
@@ -63,18 +60,13 @@ public record LeaseHandler(ServerContext server, Writer writer, KeepAliveBatcher
         }
     }
 
-    /** Renews leases at once, for a client or for a member that relays its batch. */
+    /** Renews leases at once. */
     public void renew(LeaseRequest.Renew request, ActiveCall<List<Long>> call) {
         if (request.ids().size() > KvLimits.RENEWALS_MAX) {
             call.reject(Cause.REQUEST_TOO_LARGE);
             return;
         }
-        boolean anonymousMember = call.call().relayed()
-                && call.user() == null
-                && server.view().auth().enabled();
-        Cause objection =
-                anonymousMember ? objectionToAnonymousMember() : objectionToRenewing(call.user(), request.ids());
-        if (AccessRules.permits(call, objection)) {
+        if (AccessRules.permits(call, objectionToRenewing(call.user(), request.ids()))) {
             writer.write(call, LeaseWrites.renew(request.ids(), call.user()));
         }
     }
@@ -86,24 +78,6 @@ public record LeaseHandler(ServerContext server, Writer writer, KeepAliveBatcher
         }
         KvReply.Reason objection = LeaseAccess.objectionToRenewing(server.view(), user, leases);
         return objection == null ? null : Cause.of(objection);
-    }
-
-    /**
-     * Release 0.2.0 relays renewals without a user. Any client can mark a call as relayed, so such renewals are
-     * accepted only while the cluster has such a member.
-     */
-    private Cause objectionToAnonymousMember() {
-        if (!server.isLeader()) {
-            return Cause.NOT_LEADER;
-        }
-        List<PeerStatus> peers = server.raft().status().peers();
-        if (peers.stream().anyMatch(peer -> CapabilityCheck.isKnownToLack(peer, Capabilities.AUTHENTICATES_RENEWALS))) {
-            return null;
-        }
-        // The sender's first message to a new leader may be under way. It retries if there is no leader.
-        return peers.stream().anyMatch(CapabilityCheck::hasUnknownCapabilities)
-                ? Cause.NO_LEADER
-                : Cause.NOT_AUTHENTICATED;
     }
 
     /** Reads a lease. Its keys need read permission. */

@@ -14,17 +14,10 @@ public final class LeaseWrites {
     /** Grants a lease whose id is chosen already, so that the leader gets the same one however often it is asked. */
     public static Write<LeaseRequest.Granted> grant(long id, long ttlSeconds, Identity user) {
         return Write.of(
-                new LeaseCommand.Grant(id, ttlSeconds),
-                user,
-                new LeaseRequest.Grant(id, ttlSeconds),
-                reply -> new LeaseRequest.Granted(id, ttlSeconds));
+                new LeaseCommand.Grant(id, ttlSeconds), user, reply -> new LeaseRequest.Granted(id, ttlSeconds));
     }
 
     static Write<List<Long>> renew(List<Long> ids, Identity user) {
-        return Write.of(
-                new LeaseCommand.Renew(ids),
-                user,
-                new LeaseRequest.Renew(ids),
-                reply -> ((KvReply.LeaseReply) reply).ttlSeconds());
+        return Write.of(new LeaseCommand.Renew(ids), user, reply -> ((KvReply.LeaseReply) reply).ttlSeconds());
     }
 }

@@ -28,9 +28,7 @@ public record MemberHandler(ServerContext server, Writer writer) {
     static Write<MemberList> write(MemberRequest.Change change, Identity user) {
         return new Write<>(
                 new LeaderTask.MemberChange(change, user),
-                change,
                 (result, leaderId) -> result.map(MemberListCodec::decode),
-                false,
                 false);
     }
 

@@ -13,7 +13,6 @@ import java.util.function.UnaryOperator;
  */
 public record ServerPorts(
         Workers workers,
-        Relay relay,
         Cryptography cryptography,
         UnaryOperator<String> parseUrl,
         ServerObserver observer,

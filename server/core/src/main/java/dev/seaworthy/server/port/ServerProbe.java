@@ -2,8 +2,6 @@ package dev.seaworthy.server.port;
 
 /** The rare situations of a server that are reported to {@link ServerObserver#onProbe}. */
 public enum ServerProbe {
-    /** A relayed write arrives at a member that no longer leads. */
-    RELAYED_WRITE_AT_FOLLOWER,
     /** A write is rejected by the leader after its call was aborted. */
     ABORTED_WRITE_REJECTED,
     /** A write is aborted while it waits for capacity in the forwarding window. */

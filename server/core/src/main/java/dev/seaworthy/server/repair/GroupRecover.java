@@ -104,15 +104,9 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
     }
 
     private void recoverAll(List<Step> plan, List<Long> lost, boolean ofAll, RunningHosts hosts) throws IOException {
-        // The operator has confirmed that the other hosts of these groups are lost.
-        List<Long> exempt = plan.stream()
-                .flatMap(it -> it.placement().replicas().stream())
-                .map(it -> it.host().nodeId())
-                .distinct()
-                .toList();
         GroupResults results = new GroupResults(operator);
         for (Step step : plan) {
-            BackupCalls.Target target = step.target().exempting(exempt);
+            BackupCalls.Target target = step.target();
             results.attempt(target.groupId(), ofAll, hosts, () -> {
                 if (!recover(step, target, hosts, results)) {
                     lost.add(target.groupId());
@@ -157,8 +151,8 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
         }
         List<Long> nodeIds =
                 hostIds.isEmpty() ? left.stream().map(it -> it.host().nodeId()).toList() : hostIds;
-        return Optional.of(new Step(
-                placement, GroupRestore.target(groupId, nodeIds, placement, hosts, lostIds), sound, damaged, awaiting));
+        return Optional.of(
+                new Step(placement, GroupRestore.target(groupId, nodeIds, placement, hosts), sound, damaged, awaiting));
     }
 
     private static Optional<String> damageOf(
@@ -238,18 +232,14 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
                 throw new RefusalException(
                         "nothing was changed, because the damaged replica of group " + groupId + " on host " + nodeId
                                 + " cannot be saved (" + e.getMessage() + ")",
-                        copies.isEmpty()
-                                ? new Remedy.SaveStoppedGroup(groupId, nodeId)
-                                : restoring(copies, target, hosts));
+                        copies.isEmpty() ? new Remedy.SaveStoppedGroup(groupId, nodeId) : restoring(copies, target));
             }
         }
         return copies;
     }
 
-    private static Remedy restoring(List<BackupFiles.Item> copies, BackupCalls.Target target, RunningHosts hosts) {
-        List<Long> down =
-                target.exemptNodeIds().stream().filter(it -> !hosts.answers(it)).toList();
-        return new Remedy.RestoreGroup(BackupFiles.mostRecent(copies).file(), target.nodeIds(), down);
+    private static Remedy restoring(List<BackupFiles.Item> copies, BackupCalls.Target target) {
+        return new Remedy.RestoreGroup(BackupFiles.mostRecent(copies).file(), target.nodeIds());
     }
 
     private Optional<BackupFiles.Item> save(long groupId, long nodeId, RunningHosts hosts) throws IOException {
@@ -276,7 +266,7 @@ public record GroupRecover(Operator operator, Path folder, List<Long> hostIds, L
             hosts.restore(file, target, operator);
         } catch (HostCallException e) {
             if (e.kind() == HostCallException.Kind.REFUSED && !others.isEmpty()) {
-                throw new RefusalException(e.getMessage(), restoring(others, target, hosts));
+                throw new RefusalException(e.getMessage(), restoring(others, target));
             }
             List<Long> returned = e.kind() == HostCallException.Kind.UNAVAILABLE && hosts.allStillAnswer()
                     ? hosts.returned()

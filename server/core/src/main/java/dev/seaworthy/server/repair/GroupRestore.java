@@ -22,9 +22,8 @@ import java.util.stream.Stream;
  * @param groupId the id that the only group gets; null for its own
  * @param hostIds the hosts for the replicas; null for those that each group had
  * @param replace whether groups that exist lose their data
- * @param lost hosts that are down, and are lost or will not start with release 0.3.0
  */
-public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace, List<Long> lost) {
+public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace) {
     /** Checks all backups against the cluster, and then restores them one by one. */
     public void run(BackupFiles files, HostEndpoints endpoints, Operator operator) throws IOException {
         boolean isFolder = Files.isDirectory(files.path());
@@ -118,7 +117,7 @@ public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace, Li
                 kept.add(present);
             } else if (present == null || replace || awaitsBackup(present, hosts)) {
                 requireNotDeleted(id, files.originOf(item), catalog);
-                plan.put(item, target(id, Objects.requireNonNullElse(hostIds, item.hosts()), present, hosts, lost));
+                plan.put(item, target(id, Objects.requireNonNullElse(hostIds, item.hosts()), present, hosts));
             } else {
                 throw new StoreException("nothing was changed, because group " + id + " exists: restore "
                         + files.originOf(item) + " with --replace, which deletes its data, or with another --group");
@@ -163,14 +162,13 @@ public record GroupRestore(Long groupId, List<Long> hostIds, boolean replace, Li
     }
 
     /** @param present null if the group does not exist */
-    static BackupCalls.Target target(
-            long id, List<Long> nodeIds, GroupPlacement present, RunningHosts hosts, List<Long> lost) {
+    static BackupCalls.Target target(long id, List<Long> nodeIds, GroupPlacement present, RunningHosts hosts) {
         try {
             CatalogCommand.requireValid(id, nodeIds);
         } catch (IllegalArgumentException e) {
             throw new StoreException(e.getMessage() + ": see --group and --hosts", e);
         }
         hosts.requireAnswers(nodeIds, "start them, or choose others for group " + id + " with --hosts");
-        return new BackupCalls.Target(id, nodeIds, present == null ? 0 : present.version(), lost);
+        return new BackupCalls.Target(id, nodeIds, present == null ? 0 : present.version());
     }
 }

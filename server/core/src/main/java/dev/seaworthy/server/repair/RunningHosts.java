@@ -238,8 +238,7 @@ final class RunningHosts {
     private void upload(Path file, BackupCalls.Target target, boolean acceptsDamage, Operator operator)
             throws IOException {
         try (InputStream in = operator.reading("restoring group " + target.groupId(), Files.newInputStream(file))) {
-            // Those that answer have shown their release, although the receiver may not have heard them yet.
-            endpoints.get(target.nodeIds().get(0)).restore(target.exempting(endpoints.keySet()), acceptsDamage, in);
+            endpoints.get(target.nodeIds().get(0)).restore(target, acceptsDamage, in);
         }
     }
 

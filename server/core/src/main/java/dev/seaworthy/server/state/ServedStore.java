@@ -115,14 +115,9 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         return machine.hasApplicationState();
     }
 
-    /** Whether large transactions are enabled, which release 0.2.0 skips. */
+    /** Whether large transactions are enabled. */
     public boolean hasLargeTransactions() {
         return machine.store().hasLargeTransactions();
-    }
-
-    /** Whether there ever were leases or users. They came with the same release, and 0.1.0 skips both. */
-    public boolean hasLeasesOrUsers() {
-        return view.hasLeases() || view.auth().hasEverChanged();
     }
 
     /** The {@link Capabilities} that a member needs to apply the commands that have led to this state. */
@@ -131,9 +126,8 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     }
 
     /**
-     * Returns true once after a command whose effect a restart must see at once. An earlier release refuses a snapshot
-     * that requires more capabilities, whereas it would skip the commands in the log. And until a member has found a
-     * leader, its snapshot alone says whether calls need a user.
+     * Returns true once after authentication was switched. Until a member has found a leader, its snapshot alone says
+     * whether calls need a user.
      */
     public boolean takeSnapshotWanted() {
         boolean wanted = snapshotWanted;
@@ -167,11 +161,10 @@ public final class ServedStore implements StateMachine, IncrementalWork {
 
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
-        int required = requiredCapabilities;
         boolean hadAuth = view.auth().enabled();
         byte[] result = machine.apply(index, timeNanos, command);
         publish();
-        snapshotWanted |= requiredCapabilities != required || view.auth().enabled() != hadAuth;
+        snapshotWanted |= view.auth().enabled() != hadAuth;
         for (Listener listener : listeners) {
             listener.onApplied(command, result);
         }
@@ -227,16 +220,11 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         StoreView before = view;
         view = machine.store().view();
         appliedNanos = timers.now();
-        boolean beyondFirstRelease = hasLeasesOrUsers() || hasApplicationState();
-        requiredCapabilities = (beyondFirstRelease ? Capabilities.STORE_LEASES | Capabilities.STORE_USERS : 0)
-                | (hasLargeTransactions() ? Capabilities.STORE_LARGE_TRANSACTIONS : 0)
-                | requiredByApplication();
+        requiredCapabilities = requiredByApplication();
         observer.onStoreChanged(before, view);
     }
 
-    /**
-     * Release 0.2.0 would skip the entries for timers and versions, and only a durable member can load a checkpoint.
-     */
+    /** Only a member with an application can apply timers and versions, and only a durable one a checkpoint. */
     private int requiredByApplication() {
         if (!hasApplicationState()) {
             return Capabilities.NONE;

@@ -8,25 +8,20 @@ import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.Outcome;
-import dev.seaworthy.server.api.Request;
-import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.forward.Forwarding;
 import dev.seaworthy.server.leader.LeaderTask;
-import dev.seaworthy.server.port.Relay;
 import java.util.function.Function;
 
 /**
- * A write, in the forms that the ways to the leader need.
+ * A write, and how its result is read.
  *
  * @param task for this member or for {@link Forwarding}
- * @param request for a {@link Relay}
  * @param decode converts the result of the task
  * @param readsOwn whether this member must have applied the write before it answers, so that a client that reads from
  *     the same member afterwards sees it
- * @param relayed whether another member has relayed the write, so that it must not be sent on
  * @param <R> the value of a successful outcome
  */
-public record Write<R>(LeaderTask task, Request<R> request, Decoder<R> decode, boolean readsOwn, boolean relayed) {
+public record Write<R>(LeaderTask task, Decoder<R> decode, boolean readsOwn) {
     /** Converts the result of a task. */
     @FunctionalInterface
     public interface Decoder<R> {
@@ -35,11 +30,11 @@ public record Write<R>(LeaderTask task, Request<R> request, Decoder<R> decode, b
     }
 
     /**
-     * A write of this member that executes a command of the store.
+     * A write that executes a command of the store.
      *
      * @param value converts a reply that is no refusal
      */
-    public static <R> Write<R> of(KvCommand command, Identity user, Request<R> request, Function<KvReply, R> value) {
+    public static <R> Write<R> of(KvCommand command, Identity user, Function<KvReply, R> value) {
         Decoder<R> decode = (result, leaderId) -> {
             KvReply reply = KvCodec.decodeReply(result.value());
             return reply instanceof KvReply.Refusal refusal
@@ -47,17 +42,11 @@ public record Write<R>(LeaderTask task, Request<R> request, Decoder<R> decode, b
                     : new Outcome.Done<>(value.apply(reply), reply.revision(), result.index());
         };
         // A renewal changes nothing that is read locally, and must succeed even if this member applies nothing.
-        return new Write<>(
-                LeaderTask.of(command, user), request, decode, !(command instanceof LeaseCommand.Renew), false);
+        return new Write<>(LeaderTask.of(command, user), decode, !(command instanceof LeaseCommand.Renew));
     }
 
-    /** A write of this member that changes keys. */
+    /** A write that changes keys. */
     public static Write<KvReply> of(KvRequest.Write request, Identity user) {
-        return of(request.command(), user, request, reply -> reply);
-    }
-
-    /** This write as that of a client's call. */
-    public Write<R> forCall(ActiveCall<?> call) {
-        return call.call().relayed() ? new Write<>(task, request, decode, readsOwn, true) : this;
+        return of(request.command(), user, reply -> reply);
     }
 }

@@ -1,12 +1,7 @@
 package dev.seaworthy.server.write;
 
 import dev.seaworthy.engine.host.ReadOutcome;
-import dev.seaworthy.kv.AuthState;
-import dev.seaworthy.kv.Identity;
-import dev.seaworthy.server.access.Tokens;
 import dev.seaworthy.server.api.Cause;
-import dev.seaworthy.server.api.Credentials;
-import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.call.Scope;
@@ -24,7 +19,7 @@ import java.util.function.Consumer;
  * <pre>
  *             ┌───── no leader: after a pause ─────┐
  *             ▼                                    │
- *   start ─► WAITING ──► EXECUTING here, by frames or by relay ──► APPLYING, unless here ──► ENDED
+ *   start ─► WAITING ──► EXECUTING here or on the leader ──► APPLYING, unless here ──► ENDED
  * </pre>
  */
 final class WriteOperation<R> {
@@ -77,14 +72,8 @@ final class WriteOperation<R> {
                             server.raft().term(),
                             () -> scope.aborted() != null,
                             it -> onResult(it, leaderId));
-        } else if (write.relayed()) {
-            // The member that has relayed the write looks for the leader again, so writes never circulate.
-            server.observer().onProbe(ServerProbe.RELAYED_WRITE_AT_FOLLOWER);
-            complete(new Outcome.Rejected<>(Cause.NOT_LEADER));
         } else if (!server.hasLeader()) {
             onFailure(new Outcome.Rejected<>(Cause.NO_LEADER));
-        } else if (!writer.routes().forwarding().reachesLeader()) {
-            relay(leaderId);
         } else if (write.task() instanceof LeaderTask.MemberChange) {
             // If the leader is dead, the log will not show that a member change was not executed. So find out first.
             server.replica().read(ReplicaRead.BARRIER, this::onLeaderConfirmed);
@@ -97,8 +86,7 @@ final class WriteOperation<R> {
         if (phase != Phase.WAITING) {
             return;
         }
-        if (outcome instanceof ReadOutcome.Answered
-                && writer.routes().forwarding().reachesLeader()) {
+        if (outcome instanceof ReadOutcome.Answered && server.hasLeader()) {
             forward();
         } else {
             onFailure(new Outcome.Rejected<>(Cause.NO_LEADER));
@@ -136,45 +124,6 @@ final class WriteOperation<R> {
         } catch (IllegalArgumentException | ClassCastException malformed) {
             server.observer().onBug(malformed);
             return new Outcome.Unknown<>(Cause.INTERNAL_ERROR);
-        }
-    }
-
-    private void relay(long leaderId) {
-        AuthState auth = server.view().auth();
-        Identity user = auth.enabled() ? write.task().user() : null;
-        // A certificate may name a user that does not exist, for which there is no token.
-        Cause objection = user != null && auth.user(user.user()) == null
-                ? Cause.PERMISSION_DENIED
-                : write.task().rejectionCause(auth);
-        if (auth.enabled() && user == null && write.request() instanceof LeaseRequest.Renew) {
-            // It began before authentication was enabled. The leader would take it for one of release 0.2.0.
-            objection = Cause.NOT_AUTHENTICATED;
-        }
-        if (objection != null) {
-            complete(new Outcome.Rejected<>(objection));
-            return;
-        }
-        phase = Phase.EXECUTING;
-        Credentials.Token token =
-                user == null ? null : Tokens.forRelay(user, auth, server.store().clusterNanos());
-        long timeoutNanos = scope.deadlineNanos() - server.timers().now();
-        writer.routes().relay().send(leaderId, write.request(), token, timeoutNanos, this::onRelayed);
-    }
-
-    private void onRelayed(Outcome<R> outcome) {
-        if (phase == Phase.ENDED) {
-            return;
-        }
-        if (outcome.cause() != null) {
-            onFailure(outcome);
-        } else if (write.readsOwn()) {
-            phase = Phase.APPLYING;
-            // The response does not name its entry. A failure of the read must not say that the write was not executed.
-            ReplicaRead.detachedBarrier(
-                    server,
-                    read -> complete(read.cause() == null ? outcome : new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN)));
-        } else {
-            complete(outcome);
         }
     }
 

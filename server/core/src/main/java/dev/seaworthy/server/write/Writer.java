@@ -5,7 +5,6 @@ import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.call.Scope;
 import dev.seaworthy.server.forward.Forwarding;
 import dev.seaworthy.server.leader.TaskExecutor;
-import dev.seaworthy.server.port.Relay;
 import dev.seaworthy.server.state.ServerContext;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -13,7 +12,7 @@ import java.util.function.Consumer;
 /** Starts writes, and lets them wait until this member has applied them. */
 public final class Writer {
     /** The ways to the leader. */
-    record Routes(TaskExecutor local, Forwarding forwarding, Relay relay) {}
+    record Routes(TaskExecutor local, Forwarding forwarding) {}
 
     private final ServerContext server;
     private final Routes routes;
@@ -28,7 +27,7 @@ public final class Writer {
      */
     public Writer(ServerContext server, TaskExecutor local, Forwarding forwarding) {
         this.server = server;
-        routes = new Routes(local, forwarding, server.ports().relay());
+        routes = new Routes(local, forwarding);
     }
 
     /** Executes a write within a scope. The listener is called once, by the scope's deadline. */
@@ -38,7 +37,7 @@ public final class Writer {
 
     /** Executes a write for a call, and ends the call with its small outcome. */
     public <R> void write(ActiveCall<R> call, Write<R> write) {
-        write(call.scope(), write.forCall(call), call::end);
+        write(call.scope(), write, call::end);
     }
 
     /** Executes a write in a scope of its own. */

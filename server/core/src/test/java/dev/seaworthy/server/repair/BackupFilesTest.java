@@ -78,7 +78,7 @@ class BackupFilesTest {
         try (InputStream in = Files.newInputStream(backup)) {
             new HostBackups(data, SpaceBudget.unlimited())
                     .restore(
-                            new BackupCalls.Target(7, List.of(1L), 3, List.of()),
+                            new BackupCalls.Target(7, List.of(1L), 3),
                             in,
                             loader,
                             image -> new GroupReply.Failed<>(failure, "failed"));

@@ -12,9 +12,9 @@ import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.service.bolt.BoltReader;
 import dev.seaworthy.service.bolt.BoltWriter;
+import dev.seaworthy.service.protocol.FromEtcd;
 import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.protocol.ToEtcd;
-import dev.seaworthy.service.relay.KvMessages;
 import io.grpc.StatusRuntimeException;
 import io.netty.util.collection.LongObjectHashMap;
 import java.io.IOException;
@@ -161,7 +161,7 @@ public final class EtcdSnapshot {
             if (revision.length > REVISION_BYTES || value.length == 0) {
                 visitor.visit(at, pair.getKey(), null);
             } else if (pair.getModRevision() == at) {
-                visitor.visit(at, pair.getKey(), KvMessages.pair(pair));
+                visitor.visit(at, pair.getKey(), FromEtcd.pair(pair));
             } else {
                 throw new IllegalArgumentException("revision " + pair.getModRevision() + " among those of " + at);
             }

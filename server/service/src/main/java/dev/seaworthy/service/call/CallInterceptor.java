@@ -6,9 +6,6 @@ import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.service.http.CallReset;
 import dev.seaworthy.service.http.IncrementalResponse;
-import dev.seaworthy.service.protocol.CallResults;
-import dev.seaworthy.service.protocol.EtcdErrors;
-import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -21,7 +18,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -38,9 +34,6 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-    private static final Metadata.Key<String> USER_AGENT =
-            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
-
     /** In the member's own process: the name in the certificate of the client for which it calls; empty for none. */
     private static final Metadata.Key<byte[]> FOR_CLIENT =
             Metadata.Key.of("seaworthy-client-bin", Metadata.BINARY_BYTE_MARSHALLER);
@@ -49,7 +42,6 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     private static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
 
     private final CoreCalls core;
-    private final String clusterId;
     private final boolean certificatesNameUsers;
     private final AtomicLong connections = new AtomicLong();
 
@@ -61,10 +53,9 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
      *
      * @param certificatesNameUsers whether the common name of a client's certificate authenticates it
      */
-    public CallInterceptor(CoreCalls core, long clusterId, boolean certificatesNameUsers) {
+    public CallInterceptor(CoreCalls core, boolean certificatesNameUsers) {
         this.certificatesNameUsers = certificatesNameUsers;
         this.core = core;
-        this.clusterId = Long.toString(clusterId);
     }
 
     @Override
@@ -116,14 +107,8 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        String relayedBy = headers.get(RelayChannels.RELAYED);
-        if (relayedBy != null && !relayedBy.equals(clusterId) && !relayedBy.equals("true")) {
-            String why = "the leader's client address belongs to cluster " + clusterId + ", not to " + relayedBy;
-            return CallResults.reject(call, EtcdErrors.noLeader(why));
-        }
         Incremental<Q, R> response = new Incremental<>(call, headers);
-        GrpcCall current =
-                new GrpcCall(core, origin(call, headers, relayedBy != null), response::open, response::reset);
+        GrpcCall current = new GrpcCall(core, origin(call, headers), response::open, response::reset);
         Context context = Context.current().withValue(GrpcCall.CURRENT, current);
         return new SimpleForwardingServerCallListener<Q>(Contexts.interceptCall(context, response, headers, next)) {
             @Override
@@ -140,7 +125,7 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
         };
     }
 
-    private static GrpcCall.Origin origin(ServerCall<?, ?> call, Metadata headers, boolean relayed) {
+    private static GrpcCall.Origin origin(ServerCall<?, ?> call, Metadata headers) {
         Connection connection = call.getAttributes().get(CONNECTION);
         boolean hasTokenHeader = headers.containsKey(LoginInterceptor.TOKEN);
         String token = headers.get(hasTokenHeader ? LoginInterceptor.TOKEN : AUTHORIZATION);
@@ -154,9 +139,7 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
                 connection.id(),
                 token == null ? certificate : new Credentials.Token(token),
                 "true".equals(headers.get(HAS_LEADER)),
-                relayed,
-                hasTokenHeader,
-                Objects.requireNonNullElse(headers.get(USER_AGENT), ""));
+                hasTokenHeader);
     }
 
     /** A call that ignores its service's message once an {@link IncrementalResponse} is open. */

@@ -113,8 +113,8 @@ public final class CoreCalls {
     }
 
     /** See {@link ServerCore#onPeerConnected}. */
-    public void onPeerConnected(Member peer, int capabilities) {
-        channel.post(() -> core.onPeerConnected(peer, capabilities));
+    public void onPeerConnected(Member peer) {
+        channel.post(() -> core.onPeerConnected(peer));
     }
 
     /** Waits until this member has no proposal without an outcome, or the time is over. */

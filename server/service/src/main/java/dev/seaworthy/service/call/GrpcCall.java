@@ -26,13 +26,7 @@ public final class GrpcCall {
     private boolean retained;
 
     /** What the connection and the headers say about a call. */
-    public record Origin(
-            long connection,
-            Credentials credentials,
-            boolean requiresLeader,
-            boolean relayed,
-            boolean hasTokenHeader,
-            String userAgent) {}
+    public record Origin(long connection, Credentials credentials, boolean requiresLeader, boolean hasTokenHeader) {}
 
     GrpcCall(CoreCalls core, Origin origin, IntFunction<IncrementalResponse> incremental, Runnable reset) {
         this.reset = reset;
@@ -71,13 +65,7 @@ public final class GrpcCall {
         long timeoutNanos =
                 deadline == null ? Call.NO_TIMEOUT : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS));
         Call<R> call = new Call<>(
-                request,
-                origin.credentials(),
-                origin.connection(),
-                bytes,
-                timeoutNanos,
-                origin.requiresLeader(),
-                origin.relayed());
+                request, origin.credentials(), origin.connection(), bytes, timeoutNanos, origin.requiresLeader());
         CoreCalls.Submitted started = core.submit(call, listener);
         synchronized (this) {
             submitted = started;

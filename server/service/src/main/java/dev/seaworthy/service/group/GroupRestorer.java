@@ -69,11 +69,7 @@ public final class GroupRestorer {
         try {
             RestoreGroupRequest request = upload.nextMessage().orElseThrow(() -> new IOException("it is empty"));
             return restore(
-                    new BackupCalls.Target(
-                            request.getGroup(),
-                            request.getHostsList(),
-                            request.getReplacedVersion(),
-                            request.getExemptHostsList()),
+                    new BackupCalls.Target(request.getGroup(), request.getHostsList(), request.getReplacedVersion()),
                     request.getAcceptDamagedDatabase(),
                     upload);
         } catch (IOException e) {

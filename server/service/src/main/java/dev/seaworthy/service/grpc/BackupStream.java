@@ -37,8 +37,7 @@ final class BackupStream {
             String version,
             boolean nativeFormat,
             Supplier<StoreView> latest) {
-        // Clients of 0.2.0 expect the native format without asking. Only gRPC's default user agent identifies them.
-        this.nativeFormat = nativeFormat || call.origin().userAgent().startsWith("grpc-java");
+        this.nativeFormat = nativeFormat;
         this.version = version;
         blobs = new BlobStream(client, () -> !latest.get().hasPairs());
     }

@@ -7,10 +7,6 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Failures with etcd's codes and texts, which clients compare. */
 public final class EtcdErrors {
@@ -67,12 +63,8 @@ public final class EtcdErrors {
     public static final Status PASSWORD_TOO_LONG = invalid("a password has at most 72 bytes");
 
     public static final Status BAD_HASHED_PASSWORD = invalid("hashedPassword must be a bcrypt hash, encoded in base64");
-    public static final Status LEADER_LACKS_HASHED_PASSWORD =
-            precondition("the leader runs an older release without hashedPassword: upgrade it, or send the password");
 
     public static final Status INTERNAL_ERROR = Status.UNKNOWN.withDescription("seaworthy: a bug, see the node's log");
-
-    private static final Pattern ABOUT_MEMBER = Pattern.compile("member (\\d{1,18})[ ,]");
 
     private EtcdErrors() {}
 
@@ -84,49 +76,11 @@ public final class EtcdErrors {
         return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
     }
 
-    /** Whether a status has the code and the text of a known one. */
-    public static boolean matches(Status status, Status known) {
-        return status.getCode() == known.getCode() && Objects.equals(status.getDescription(), known.getDescription());
-    }
-
     /** The failure that a client receives for an outcome that is no success. */
     public static StatusRuntimeException failure(Outcome<?> outcome) {
         return outcome instanceof Outcome.Rejected<?> rejected
                 ? ExecutionTracker.notExecuted(of(rejected.cause(), rejected.nodeId()))
                 : of(outcome.cause(), 0).asRuntimeException();
-    }
-
-    /** The inverse of {@link #failure}, for the response of another member. */
-    public static <R> Outcome<R> outcome(StatusRuntimeException failure) {
-        if (failure.getTrailers() == null || !failure.getTrailers().containsKey(ExecutionTracker.NOT_EXECUTED)) {
-            return new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN);
-        }
-        Status status = failure.getStatus();
-        String text = String.valueOf(status.getDescription());
-        Matcher member = ABOUT_MEMBER.matcher(text);
-        if (member.find()) {
-            return new Outcome.Rejected<>(causeAboutMember(text), Long.parseLong(member.group(1)));
-        }
-        Cause otherwise = switch (status.getCode()) {
-            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> Cause.NO_LEADER;
-            case RESOURCE_EXHAUSTED -> Cause.REPLY_TOO_LARGE;
-            case UNIMPLEMENTED -> Cause.CAPABILITY_MISSING;
-            default -> Cause.MALFORMED;
-        };
-        return new Outcome.Rejected<>(Arrays.stream(Cause.values())
-                .filter(cause -> matches(status, of(cause, 0)))
-                .findFirst()
-                .orElse(otherwise));
-    }
-
-    /** Earlier releases word these differently. */
-    private static Cause causeAboutMember(String text) {
-        if (text.startsWith(UNHEARD)) {
-            return Cause.MEMBER_UNHEARD;
-        } else if (text.contains("durable state machine")) {
-            return Cause.MEMBER_STATE_MACHINE_DIFFERS;
-        }
-        return text.contains("--state-machine") ? Cause.MEMBER_LACKS_STATE_MACHINE : Cause.MEMBER_RUNS_OLDER_RELEASE;
     }
 
     /**
@@ -148,8 +102,6 @@ public final class EtcdErrors {
             case TOO_MANY_OPERATIONS -> TOO_MANY_OPERATIONS;
 
             case INTERNAL_ERROR -> INTERNAL_ERROR;
-            case MEMBER_RUNS_OLDER_RELEASE ->
-                precondition("member " + nodeId + " runs an older release that does not support this: upgrade it");
             case MEMBER_UNHEARD ->
                 Status.UNAVAILABLE.withDescription(UNHEARD + nodeId + ", and must know its release before the first "
                         + "lease, user, large transaction or command for a state machine: "
@@ -185,7 +137,6 @@ public final class EtcdErrors {
             case AUTHENTICATION_FAILED -> LoginInterceptor.AUTH_FAILED;
             case AUTHENTICATION_DISABLED -> LoginInterceptor.AUTH_NOT_ENABLED;
             case PASSWORD_TOO_LONG -> PASSWORD_TOO_LONG;
-            case LEADER_LACKS_HASHED_PASSWORD -> LEADER_LACKS_HASHED_PASSWORD;
             case BAD_MEMBER_URLS -> invalid("given member URLs are invalid");
             // Has no counterpart in etcd, whose members name themselves in their configuration.
             case BAD_MEMBER_NAME -> invalid("a member's name has no control characters");
@@ -198,7 +149,6 @@ public final class EtcdErrors {
             case TOO_MANY_LEARNERS -> precondition("too many learner members in cluster");
             case LAST_VOTER -> precondition("re-configuration failed due to not enough started members");
             case UNHEALTHY_CLUSTER -> Status.UNAVAILABLE.withDescription(PREFIX + "unhealthy cluster");
-            case CAPABILITY_MISSING -> precondition(Reason.CAPABILITY_MISSING.sentence());
             case BAD_TRANSFEREE -> Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
             case TRANSFER_TIMED_OUT ->
                 Status.UNAVAILABLE.withDescription(PREFIX + "request timed out, leader transfer took too long");

@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.Permission;
@@ -272,5 +273,16 @@ public final class FromEtcd {
 
     private static RuntimeException refused(Status status) {
         return ExecutionTracker.notExecuted(status);
+    }
+
+    /** Converts a pair. */
+    public static KeyValue pair(dev.seaworthy.etcd.mvccpb.KeyValue pair) {
+        return new KeyValue(
+                pair.getKey().toByteArray(),
+                pair.getValue().toByteArray(),
+                pair.getCreateRevision(),
+                pair.getModRevision(),
+                pair.getVersion(),
+                pair.getLease());
     }
 }

@@ -116,7 +116,7 @@ public final class GroupBackups implements AutoCloseable {
      * @throws IOException also if some groups of a folder were not restored; the message names them
      */
     public void restore(Path backup, IfExists ifExists) throws IOException {
-        restore(backup, new GroupRestore(null, null, ifExists == IfExists.REPLACE, List.of()), false);
+        restore(backup, new GroupRestore(null, null, ifExists == IfExists.REPLACE), false);
     }
 
     /**
@@ -124,12 +124,12 @@ public final class GroupBackups implements AutoCloseable {
      * which is first converted in the folder for temporary files. That is refused if it has keys, leases or users.
      */
     public void restoreAs(Path file, long groupId, List<Long> nodeIds, IfExists ifExists) throws IOException {
-        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE, List.of()), false);
+        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE), false);
     }
 
     /** As {@link #restoreAs}, but the keys, leases and users in the backup of a member are left out. */
     public void restoreWithoutStore(Path file, long groupId, List<Long> nodeIds, IfExists ifExists) throws IOException {
-        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE, List.of()), true);
+        restore(file, new GroupRestore(groupId, List.copyOf(nodeIds), ifExists == IfExists.REPLACE), true);
     }
 
     private void restore(Path backup, GroupRestore restore, boolean acceptsStoreLoss) throws IOException {

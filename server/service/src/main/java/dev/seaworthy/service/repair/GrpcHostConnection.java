@@ -29,9 +29,7 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.SnapshotDownload;
 import dev.seaworthy.service.group.GroupMessages;
-import dev.seaworthy.storage.StoreException;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -102,11 +100,7 @@ public record GrpcHostConnection(KvClient client, HostPort endpoint) implements 
         try {
             return client.askAt(endpoint, method, request);
         } catch (KvClientException e) {
-            boolean isTooOld = GroupBackupsGrpc.SERVICE_NAME.equals(method.getServiceName())
-                    && Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
-            throw isTooOld
-                    ? new StoreException("the host at " + endpoint + " runs a release without backups: upgrade it", e)
-                    : failure(e);
+            throw failure(e);
         }
     }
 
@@ -203,7 +197,6 @@ public record GrpcHostConnection(KvClient client, HostPort endpoint) implements 
                 .setGroup(target.groupId())
                 .addAllHosts(target.nodeIds())
                 .setReplacedVersion(target.replacedVersion())
-                .addAllExemptHosts(target.exemptNodeIds())
                 .setAcceptDamagedDatabase(acceptsDamagedDatabase)
                 .build();
         stream(() -> client.uploadAt(

@@ -62,7 +62,7 @@ class CoreCallsTest {
                 new ServerOptions(
                         1, 1, limits, new TreeMap<>(), new TreeMap<>(), ServerOptions.Advertised.DEFAULT, false, null),
                 new CompositeStateMachine(records -> {}),
-                new ServerPorts(null, null, null, url -> url, new ServerObserver() {}, () -> 0, null),
+                new ServerPorts(null, null, url -> url, new ServerObserver() {}, () -> 0, null),
                 Optional.empty());
         channel = new ServiceChannel(core);
         calls = new CoreCalls(core, channel, HAND_OFF_BYTES, () -> Runnable::run);
@@ -111,7 +111,7 @@ class CoreCallsTest {
     void blockedLoopEndsOnlyTheStreamsThatRequireALeaderAndEachOnce() {
         channel.post(unblocked::join);
         List<Cause> causes = new CopyOnWriteArrayList<>();
-        Call<Void> strict = new Call<>(OpenStream.WATCH, Credentials.NONE, 1, 0, Call.NO_TIMEOUT, true, false);
+        Call<Void> strict = new Call<>(OpenStream.WATCH, Credentials.NONE, 1, 0, Call.NO_TIMEOUT, true);
         calls.submit(strict, (outcome, held) -> causes.add(outcome.cause()));
         CompletableFuture<Outcome<Void>> patient = submit(OpenStream.WATCH, Call.NO_TIMEOUT);
         LoopWatchdog watchdog = new LoopWatchdog(calls::execute, calls::setBlocked);
@@ -148,8 +148,7 @@ class CoreCallsTest {
 
     @Test
     void retainedBackupCountsUntilItIsReleased() {
-        GrpcCall call =
-                new GrpcCall(calls, new GrpcCall.Origin(1, Credentials.NONE, false, false, false, ""), null, null);
+        GrpcCall call = new GrpcCall(calls, new GrpcCall.Origin(1, Credentials.NONE, false, false), null, null);
         CompletableFuture<Outcome<MaintenanceRequest.Captured>> captured = new CompletableFuture<>();
         call.submit(new MaintenanceRequest.Capture(), 0, (outcome, held) -> captured.complete(outcome));
         assertNull(captured.join().cause());

@@ -60,10 +60,10 @@ record RecoveryLimitsOracle(World world) {
         restoreEach(
                 host,
                 List.of(
-                                new BackupCalls.Target(GroupCatalog.GROUP_ID, self, 0, all),
+                                new BackupCalls.Target(GroupCatalog.GROUP_ID, self, 0),
                                 new BackupCalls.Target(
-                                        placement.groupId(), List.of(self.get(0), NO_HOST), placement.version(), all),
-                                new BackupCalls.Target(placement.groupId(), self, placement.version() - 1, all))
+                                        placement.groupId(), List.of(self.get(0), NO_HOST), placement.version()),
+                                new BackupCalls.Target(placement.groupId(), self, placement.version() - 1))
                         .iterator(),
                 image);
     }

@@ -144,7 +144,7 @@ final class RecoveryOperator implements Operator, AutoCloseable {
     /** Restores those backups in place. Returns whether the command has succeeded without a warning. */
     boolean restoreAll(List<Long> nodeIds, List<Long> lostIds) {
         warnings = 0;
-        GroupRestore restore = new GroupRestore(null, nodeIds, /* replace= */ true, lostIds);
+        GroupRestore restore = new GroupRestore(null, nodeIds, /* replace= */ true);
         run(
                 "restores all groups",
                 endpoints -> restore.run(BackupFiles.verify(folder.resolve(ALL), this), endpoints, this));
@@ -156,7 +156,7 @@ final class RecoveryOperator implements Operator, AutoCloseable {
     }
 
     void restore(long groupId, List<Long> nodeIds, List<Long> lostIds) {
-        GroupRestore restore = new GroupRestore(null, nodeIds, /* replace= */ true, lostIds);
+        GroupRestore restore = new GroupRestore(null, nodeIds, /* replace= */ true);
         run(
                 "restores group " + groupId,
                 endpoints -> restore.run(BackupFiles.verify(backupOf(groupId), this), endpoints, this));

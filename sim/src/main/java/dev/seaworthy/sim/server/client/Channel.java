@@ -127,7 +127,7 @@ final class Channel {
             connections[node] = new Connection(world, endpoint, node, ++lastConnection);
         }
         long bytes = request instanceof KvRequest.Write write ? KvCodec.encode(write.command()).length : 0;
-        return new Call<>(request, credentials, connections[node].id(), bytes, timeoutNanos, requiresLeader, false);
+        return new Call<>(request, credentials, connections[node].id(), bytes, timeoutNanos, requiresLeader);
     }
 
     private <R> RemoteCall<R> transmit(

@@ -117,10 +117,7 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
                     TOO_MANY_OPERATIONS,
                     QUERY_FAILED,
                     MEMBER_STATE_MACHINE_DIFFERS,
-                    MEMBER_RUNS_OLDER_RELEASE,
-                    MEMBER_LACKS_STATE_MACHINE,
-                    CAPABILITY_MISSING,
-                    LEADER_LACKS_HASHED_PASSWORD -> false;
+                    MEMBER_LACKS_STATE_MACHINE -> false;
             case NOT_LEADER ->
                 request instanceof MaintenanceRequest.MoveLeader && cluster.leaderKnownTo(call.node) != call.node;
             case CANCELLED -> call.cancelled;

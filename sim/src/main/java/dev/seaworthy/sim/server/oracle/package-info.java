@@ -25,8 +25,7 @@
  *   <li>{@code FailureCause}: the cause of a failure is true, and etcd's clients recover from it.
  *   <li>{@code Availability}: while a majority serves, no call times out or fails for a transient cause. Each unknown
  *       outcome has a reason.
- *   <li>{@code SnapshotDemand}: a member takes a snapshot after the first lease or user, and when authentication is
- *       switched.
+ *   <li>{@code SnapshotDemand}: a member takes a snapshot when authentication is switched.
  *   <li>{@code ClientConduct}: the client core takes a renewal from a silent member to another in time, and ends its
  *       leases and watches when another cluster answers.
  *   <li>{@code Events}: a subscriber gets exactly the published events, and fails only if they are no longer retained.

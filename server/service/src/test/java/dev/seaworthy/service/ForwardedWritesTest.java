@@ -7,13 +7,6 @@ import com.google.protobuf.TextFormat;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
-import dev.seaworthy.kv.Transaction;
-import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.server.api.Cause;
-import dev.seaworthy.server.api.Outcome;
-import dev.seaworthy.service.protocol.EtcdErrors;
-import dev.seaworthy.service.protocol.FromEtcd;
-import dev.seaworthy.service.relay.KvMessages;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,13 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Writes through a follower, which reach the leader in frames or, as in release 0.2.0, at its client port. */
+/** Writes through a follower, which reach the leader in frames. */
 @Timeout(60)
 @Tag("e2e")
-class RelayTest {
+class ForwardedWritesTest {
     private static final String TRANSACTION = """
             compare { key: 'a' target: VALUE result: NOT_EQUAL value: 'x' }
             compare { key: 'a' range_end: 'c' target: MOD result: GREATER mod_revision: 1 }
@@ -79,22 +70,14 @@ class RelayTest {
     @TempDir
     Path home;
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void everyKindOfWriteReachesTheLeader(boolean relayed) throws Exception {
+    @Test
+    void everyKindOfWriteReachesTheLeader() throws Exception {
         try (Servers servers = new Servers(home, 2, Duration.ofSeconds(20))) {
             long leader = servers.awaitLeader();
             long follower = 3 - leader;
             servers.stop(follower);
-            // With frames, the follower must not need the leader's client port. It never comes to lead.
-            Map<Long, HostPort> routes = relayed ? Map.of() : Map.of(leader, new HostPort("127.0.0.1", 1));
-            ServiceTuning tuning = new ServiceTuning(Map.of(), routes, 100_000, Duration.ofMinutes(1));
-            if (relayed) {
-                servers.startRelaying(follower, tuning);
-            } else {
-                servers.start(follower, tuning, null);
-            }
-
+            // It never comes to lead.
+            servers.start(follower, new ServiceTuning(Map.of(), 100_000, Duration.ofMinutes(1)), null);
             for (List<String> write : WRITES) {
                 assertEquals(
                         write.size() > 2 ? write.get(2) : AnyMethod.OK,
@@ -130,22 +113,6 @@ class RelayTest {
                             .getLease());
             assertEquals(AnyMethod.OK, AnyMethod.outcome(root, "Lease/LeaseRevoke", "ID: 5"));
             assertEquals(AnyMethod.OK, AnyMethod.outcome(root, "Auth/AuthDisable", ""));
-        }
-    }
-
-    @Test
-    void relayedTransactionIsTheOneThatTheClientSent() throws Exception {
-        Transaction sent = FromEtcd.transaction(TextFormat.parse(TRANSACTION, TxnRequest.class), 0, 128);
-
-        assertEquals(sent, FromEtcd.transaction(KvMessages.request(sent).getRequestTxn(), 0, 128));
-    }
-
-    @Test
-    void everyRejectionSurvivesItsStatus() {
-        for (Cause cause : Cause.values()) {
-            boolean aboutMember = EtcdErrors.of(cause, 7).toString().contains("member 7");
-            Outcome<Void> sent = new Outcome.Rejected<>(cause, aboutMember ? 7 : 0);
-            assertEquals(sent, EtcdErrors.outcome(EtcdErrors.failure(sent)));
         }
     }
 }

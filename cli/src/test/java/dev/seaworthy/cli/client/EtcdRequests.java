@@ -1,36 +1,27 @@
-package dev.seaworthy.service.relay;
+package dev.seaworthy.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.Compare.CompareResult;
 import dev.seaworthy.etcd.Compare.CompareTarget;
 import dev.seaworthy.etcd.DeleteRangeRequest;
-import dev.seaworthy.etcd.DeleteRangeResponse;
 import dev.seaworthy.etcd.PutRequest;
-import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeRequest;
-import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.RequestOp;
-import dev.seaworthy.etcd.ResponseOp;
 import dev.seaworthy.etcd.TxnRequest;
-import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.DeleteRange;
-import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvOperation;
-import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
-import dev.seaworthy.service.protocol.FromEtcd;
 import dev.seaworthy.service.protocol.ToEtcd;
-import java.util.List;
 
-/** The inverses of {@link FromEtcd} and {@link ToEtcd}, for a member that is the client of another. */
-public final class KvMessages {
-    private KvMessages() {}
+/** Converts operations of the store to etcd's requests. */
+final class EtcdRequests {
+    private EtcdRequests() {}
 
     /** Converts an operation to the request that means the same. */
-    public static RequestOp request(KvOperation operation) {
+    static RequestOp request(KvOperation operation) {
         RequestOp.Builder op = RequestOp.newBuilder();
         switch (operation) {
             case Put put ->
@@ -93,47 +84,5 @@ public final class KvMessages {
             case VALUE -> compare.setTarget(CompareTarget.VALUE).setValue(ToEtcd.bytes(condition.value()));
             case LEASE -> compare.setTarget(CompareTarget.LEASE).setLease(condition.number());
         };
-    }
-
-    static KvReply reply(PutResponse response) {
-        return new KvReply.PutReply(
-                response.getHeader().getRevision(), response.hasPrevKv() ? pair(response.getPrevKv()) : null);
-    }
-
-    static KvReply reply(DeleteRangeResponse response) {
-        return new KvReply.DeleteReply(
-                response.getHeader().getRevision(), response.getDeleted(), pairs(response.getPrevKvsList()));
-    }
-
-    static KvReply reply(TxnResponse response) {
-        List<KvReply> replies =
-                response.getResponsesList().stream().map(KvMessages::nested).toList();
-        return new KvReply.TransactionReply(response.getHeader().getRevision(), response.getSucceeded(), replies);
-    }
-
-    private static KvReply nested(ResponseOp op) {
-        if (op.hasResponseRange()) {
-            RangeResponse range = op.getResponseRange();
-            return new KvReply.RangeReply(
-                    range.getHeader().getRevision(), pairs(range.getKvsList()), range.getMore(), range.getCount());
-        } else if (op.hasResponsePut()) {
-            return reply(op.getResponsePut());
-        }
-        return op.hasResponseTxn() ? reply(op.getResponseTxn()) : reply(op.getResponseDeleteRange());
-    }
-
-    private static List<KeyValue> pairs(List<dev.seaworthy.etcd.mvccpb.KeyValue> pairs) {
-        return pairs.stream().map(KvMessages::pair).toList();
-    }
-
-    /** Converts a pair. */
-    public static KeyValue pair(dev.seaworthy.etcd.mvccpb.KeyValue pair) {
-        return new KeyValue(
-                pair.getKey().toByteArray(),
-                pair.getValue().toByteArray(),
-                pair.getCreateRevision(),
-                pair.getModRevision(),
-                pair.getVersion(),
-                pair.getLease());
     }
 }
