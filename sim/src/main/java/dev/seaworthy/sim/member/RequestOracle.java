@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.member;
 
-import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.client.ClientReply;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.event.Sentence;
@@ -68,8 +67,6 @@ final class RequestOracle {
         ServerSpec server = world.scenario().server();
         if (ofCluster != null) {
             return ofCluster;
-        } else if (Cause.MEMBER_UNHEARD.name().equals(reply.reason()) && !cluster.service.allServe(arrivedNanos)) {
-            return "a broken member may run a release without the feature";
         } else if (request.kind() == ClientRequest.Kind.PROPOSAL && lastFullNanos() >= arrivedNanos
                 || meetsLimit
                 || isAtLimit()) {

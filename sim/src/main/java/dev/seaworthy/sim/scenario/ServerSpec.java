@@ -142,7 +142,7 @@ public record ServerSpec(
                 null);
     }
 
-    /** For how long the first use of a feature may wait for a member that the leader has not heard from. */
+    /** For how long the first command of an application may wait for a member that the leader has not heard from. */
     public long firstUseNanos() {
         return limits.calls().capabilityWaitNanos() + limits.calls().pauseNanos();
     }

@@ -1,15 +1,11 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Limits;
-import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.codec.KvCodec;
 import dev.seaworthy.server.api.ApplicationRequest;
-import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
-import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Request;
@@ -46,8 +42,7 @@ final class AvailabilityOracle {
             Cause.OUTCOME_UNKNOWN,
             Cause.CANCELLED,
             Cause.STOPPED,
-            Cause.TOO_MANY_REQUESTS,
-            Cause.MEMBER_UNHEARD);
+            Cause.TOO_MANY_REQUESTS);
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
@@ -84,8 +79,7 @@ final class AvailabilityOracle {
                 && call.rejection() == Cause.NO_LEADER
                 && call.arrivedNanos < retryNanos
                 && call.excuse() != null
-                && cluster.service().excuse(call.node, retryNanos) == null
-                && !mayBeFirstUse(call)) {
+                && cluster.service().excuse(call.node, retryNanos) == null) {
             call.report(Obligation.AVAILABILITY, "NOT_RESUMED", "has waited for a leader that its member has long had");
         }
     }
@@ -95,8 +89,6 @@ final class AvailabilityOracle {
 
         if (ofCluster != null) {
             return ofCluster;
-        } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
-            return "a broken member may run a release without the feature";
         } else if (call.cancelled
                 && (call.waitsForOthers() || call.cancelledNanos - call.arrivedNanos <= boundNanos(call))) {
             return "the client has cancelled it";
@@ -247,18 +239,8 @@ final class AvailabilityOracle {
         return mayBeFirstUse(call) || mayQueue ? cluster.spec().firstUseNanos() : 0;
     }
 
-    /** Before the first use of a feature, the leader waits a while to hear which release each member runs. */
-    private boolean mayBeFirstUse(CallRecord<?> call) {
-        Request<?> request = call.request();
-        boolean lacksLeases = !log.at(call.committedIndex).store().hasLeases();
-        if (request instanceof KvRequest.Write write) {
-            return write.command() instanceof Transaction it && it.isLarge()
-                    || lacksLeases && LeaseCommand.isMentionedIn(write.command());
-        }
-        return request instanceof ApplicationRequest.Submit
-                || lacksLeases
-                        && (request instanceof LeaseRequest
-                                || request instanceof LockRequest
-                                || request instanceof AuthRequest);
+    /** Before the first command of an application, the leader waits a while to hear from each member. */
+    private static boolean mayBeFirstUse(CallRecord<?> call) {
+        return call.request() instanceof ApplicationRequest.Submit;
     }
 }

@@ -5,7 +5,6 @@ import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
@@ -18,7 +17,6 @@ import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
-import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -117,6 +115,7 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
                     TOO_MANY_OPERATIONS,
                     QUERY_FAILED,
                     MEMBER_STATE_MACHINE_DIFFERS,
+                    MEMBER_UNHEARD,
                     MEMBER_LACKS_STATE_MACHINE -> false;
             case NOT_LEADER ->
                 request instanceof MaintenanceRequest.MoveLeader && cluster.leaderKnownTo(call.node) != call.node;
@@ -134,7 +133,6 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
             case REQUEST_TOO_LARGE -> invalidity(request) == cause || mayExceedEntry(call);
             case TTL_TOO_LARGE, PASSWORD_TOO_LONG, NO_STATE_MACHINE, BAD_MEMBER_URLS, BAD_MEMBER_NAME ->
                 invalidity(request) == cause;
-            case MEMBER_UNHEARD -> mayRunEarlierRelease(call, rejected.nodeId()) && isBroken(rejected.nodeId(), call);
             case EVENTS_DISCARDED, FUTURE_SEQUENCE ->
                 request instanceof ApplicationRequest.AwaitEvents await
                         && events.explains(cause, await.from(), call.committedIndex);
@@ -200,13 +198,6 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
                 : call.call.bytes() + COMMAND_OVERHEAD_BYTES > bytesMax;
     }
 
-    /** @param nodeId 0 for any member */
-    private boolean isBroken(long nodeId, CallRecord<?> call) {
-        return call.excuse() != null
-                || cluster.configuration().members().stream()
-                        .anyMatch(it -> (nodeId == 0 || it.nodeId() == nodeId) && !call.isServingThroughout(it));
-    }
-
     private boolean isRefusedByStore(CallRecord<?> call, Cause cause) {
         Request<?> request = call.request();
         Stream<AuthState> users =
@@ -234,23 +225,5 @@ record CauseOracle(ClusterFacts cluster, CommittedLog log, MemberOracle members,
             return cause == Cause.ROLE_NOT_FOUND && users.anyMatch(auth -> auth.role(get.role()) == null);
         }
         return log.after(call.committedIndex).stream().anyMatch(state -> state.refusal() == cause);
-    }
-
-    /**
-     * A member that has never run has no earlier release, and release 0.1.0 cannot run once there are users. A follower
-     * does not know how much its leader has applied, and a relay does not name the member.
-     */
-    private boolean mayRunEarlierRelease(CallRecord<?> call, long nodeId) {
-        boolean outgrown = call.request() instanceof AuthRequest
-                && call.atLeader
-                && cluster.leaderKnownTo(call.node) == call.node
-                && log.at(call.appliedIndex).store().auth().hasEverChanged();
-        return !outgrown
-                && (nodeId == 0 || log.since(call.committedIndex).stream().anyMatch(it -> hasRun(it, nodeId)));
-    }
-
-    static boolean hasRun(State state, long nodeId) {
-        MemberRecord record = state.members().of(nodeId);
-        return record != null && !record.name().isEmpty();
     }
 }
