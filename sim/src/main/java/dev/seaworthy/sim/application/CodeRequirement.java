@@ -6,9 +6,10 @@ import dev.seaworthy.engine.application.HostedApplication;
 /**
  * What an entry demands of the code of every replica that applies it.
  *
- * @param needsAllMembers false for the switch of a new cluster, which does not wait for a member that is silent
+ * @param outcomes whether it is the switch to outcomes, which asks no member. The machines with the previous code,
+ *     whose release had none, are upgraded at that moment
  */
-public record CodeRequirement(int version, boolean outcomes, boolean needsAllMembers) {
+public record CodeRequirement(int version, boolean outcomes, boolean followsCommands) {
     /** Null if the entry demands nothing. */
     public static CodeRequirement of(byte[] entry) {
         ApplicationCommand command = ApplicationCommand.decode(entry);
@@ -16,7 +17,7 @@ public record CodeRequirement(int version, boolean outcomes, boolean needsAllMem
             return new CodeRequirement(1, true, enable.afterCommands());
         }
         return command instanceof ApplicationCommand.Upgrade upgrade
-                ? new CodeRequirement(upgrade.version(), false, true)
+                ? new CodeRequirement(upgrade.version(), false, false)
                 : null;
     }
 

@@ -188,7 +188,7 @@ public final class HostCluster implements ServedHosts {
             ReplicaMonitor replica = group.running(member);
             if (replica != null
                     && replica.application != null
-                    && required.needsAllMembers()
+                    && !required.outcomes()
                     && !required.isMetBy(replica.application)) {
                 group.report(
                         "Capability",
@@ -198,7 +198,7 @@ public final class HostCluster implements ServedHosts {
                         " runs the previous one");
             }
         }
-        boolean excludesPrevious = required.needsAllMembers()
+        boolean excludesPrevious = !required.outcomes()
                 ? members.members().stream().noneMatch(it -> host(it.nodeId()).runsPreviousCode)
                 : !subject.previousHasOutcomes();
         if (excludesPrevious) {

@@ -183,14 +183,19 @@ final class ApplicationDriver {
         CodeRequirement required = entry == null ? null : CodeRequirement.of(entry.payload());
         if (required == null) {
             return;
+        } else if (required.outcomes() && !required.followsCommands() && hasRunCommands()) {
+            world.report(
+                    "Capability",
+                    "COMMANDS_DENIED",
+                    Sentence.node(leader.id),
+                    " switches to outcomes as if its log had no commands");
         }
         for (SimNode node : cluster.nodes) {
             if (!node.application().runsPreviousCode()
                     || required.isMetBy(node.application().hosted())) {
                 continue;
             }
-            if (leader.configuration().contains(node.member())
-                    && (required.needsAllMembers() || hasRunCommands() || hasHeard(leader, node))) {
+            if (leader.configuration().contains(node.member()) && !required.outcomes()) {
                 world.report(
                         "Capability",
                         "EARLY_UPGRADE",
@@ -206,17 +211,6 @@ final class ApplicationDriver {
     private boolean hasRunCommands() {
         return log.between(0, Long.MAX_VALUE).stream()
                 .anyMatch(it -> !it.calls().isEmpty());
-    }
-
-    /** Whether a member must have answered a leader that has asked it. */
-    private boolean hasHeard(SimNode leader, SimNode member) {
-        return member.isUp()
-                && world.scenario().network().hasNoNoise()
-                && world.scenario().progressUnitNanos() == world.timeoutNanos()
-                && Math.min(
-                                world.disturbances().healthyNanos(leader.id),
-                                world.disturbances().healthyNanos(member.id))
-                        > world.timeoutNanos();
     }
 
     private void upgradeNow(SimNode node) {

@@ -5,7 +5,6 @@ import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
-import dev.seaworthy.sim.oracle.ghost.TimeBound;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.world.World;
@@ -23,8 +22,6 @@ final class RequestOracle {
     private final ClientRequest request;
     private final long arrivedNanos;
     private final boolean meetsLimit;
-    /** The first command of a service waits for a round in which its leader asks all members about outcomes. */
-    private final boolean mayAwaitSwitch;
 
     /** Creates the oracle of a request that arrives now. */
     RequestOracle(MemberCluster cluster, SimNode node, ClientRequest request) {
@@ -35,11 +32,6 @@ final class RequestOracle {
         arrivedNanos = world.now();
 
         meetsLimit = isAtLimit();
-        mayAwaitSwitch = request.kind() == ClientRequest.Kind.PROPOSAL
-                && cluster.application != null
-                && node.application().hosted().evaluator() != null
-                && !cluster.application.log.view().hasOutcomes()
-                && !cluster.service.allServe(arrivedNanos);
     }
 
     void onReply(ClientReply reply) {
@@ -48,8 +40,7 @@ final class RequestOracle {
                 && !node.isLeader()
                 && reply.leaderHint() == cluster.oracles.leader();
         long tookNanos = world.now() - arrivedNanos;
-        boolean served = (redirected || reply.kind() == ClientReply.Kind.ANSWERED)
-                && tookNanos <= boundNanos() + (mayAwaitSwitch ? TimeBound.CALL.nanos(world.scenario()) : 0);
+        boolean served = (redirected || reply.kind() == ClientReply.Kind.ANSWERED) && tookNanos <= boundNanos();
         if (world.judges(Check.CALL_SUCCEEDS, excuse(reply), "a replica")
                 && !served
                 && cluster.judgesCause(NOT_SERVED)) {

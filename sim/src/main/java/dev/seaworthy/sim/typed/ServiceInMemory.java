@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.typed;
 
+import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.EvaluatingHandler;
 import dev.seaworthy.engine.evaluation.EvaluationListener;
 import dev.seaworthy.engine.evaluation.Evaluator;
@@ -59,7 +60,7 @@ public record ServiceInMemory(MemoryMachine machine, boolean hasOutcomes)
 
     @Override
     public byte[] apply(CommandContext context, byte[] command) {
-        return machine.apply(context, command);
+        return machine.apply(context, new AuthenticatedRequest("", command));
     }
 
     @Override
