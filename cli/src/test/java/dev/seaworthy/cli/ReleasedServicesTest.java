@@ -48,38 +48,38 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedServicesTest {
     private static final String IN_MEMORY = "in-memory";
 
-    /** The archive, the kind of tables, and what the log has. */
+    /** The archive and the kind of tables. The first four logs have commands, and switch by themselves. */
     static final List<Arguments> MEMBERS = List.of(
-            Arguments.of("0.5.0/services.zip", IN_MEMORY, "commands"),
-            Arguments.of("0.5.0/services.zip", "on-disk", "commands"),
-            Arguments.of("0.6.0/unswitched.zip", IN_MEMORY, "commands"),
-            Arguments.of("0.6.0/unswitched.zip", "on-disk", "commands"),
-            Arguments.of("0.6.0/services.zip", IN_MEMORY, "outcomes"),
-            Arguments.of("0.6.0/services.zip", "on-disk", "outcomes"));
+            Arguments.of("0.5.0/services.zip", IN_MEMORY),
+            Arguments.of("0.5.0/services.zip", "on-disk"),
+            Arguments.of("0.6.0/unswitched.zip", IN_MEMORY),
+            Arguments.of("0.6.0/unswitched.zip", "on-disk"),
+            Arguments.of("0.6.0/services.zip", IN_MEMORY),
+            Arguments.of("0.6.0/services.zip", "on-disk"));
 
     @TempDir
     Path home;
 
     @ParameterizedTest
     @FieldSource("MEMBERS")
-    void memberKeepsItsTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
+    void memberKeepsItsTablesEventsAndTimer(String archive, String kind) throws Exception {
         unpack(archive);
-        assertResumes(kind, log, home.resolve(kind), Nodes.freeAddresses(1).get(0));
+        assertResumes(kind, home.resolve(kind), Nodes.freeAddresses(1).get(0));
     }
 
     @ParameterizedTest
     @FieldSource("MEMBERS")
     @DefaultCases({2, 3, 5, 6})
-    void backupKeepsTheTablesEventsAndTimer(String archive, String kind, String log) throws Exception {
+    void backupKeepsTheTablesEventsAndTimer(String archive, String kind) throws Exception {
         unpack(archive);
         String peer = ReleasedDataTest.restore(home.resolve("backup-" + kind), home.resolve("new"));
-        assertResumes(kind, log, home.resolve("new/node-1/data"), peer);
+        assertResumes(kind, home.resolve("new/node-1/data"), peer);
     }
 
     @ParameterizedTest
     @FieldSource("MEMBERS")
     @DefaultCases({2, 3})
-    void restoreIssuesNewNumbersByDefault(String archive, String kind, String log) throws Exception {
+    void restoreIssuesNewNumbersByDefault(String archive, String kind) throws Exception {
         unpack(archive);
         String peer = ReleasedDataTest.restoreWith(home.resolve("backup-" + kind), home.resolve("new"));
         try (RaftServer server = startMember(Rules.SERVICE, kind, home.resolve("new/node-1/data"), peer)) {
@@ -93,7 +93,7 @@ class ReleasedServicesTest {
                     Files.readAllLines(home.resolve("answers-" + kind)),
                     entries.subList(0, 3).stream().map(Entry::toString).toList());
             assertEquals(Kind.FEE, entries.get(3).kind());
-            assertEquals(log.equals("outcomes"), entries.get(3).id() > 1_000_000_000);
+            assertTrue(entries.get(3).id() > 1_000_000_000);
             assertEquals(
                     entries.get(3).id() + 1,
                     client.blocking()
@@ -103,7 +103,7 @@ class ReleasedServicesTest {
                     CompletionException.class,
                     client.subscribe(ReleasedLedger.BOOKED, 1, _ -> {}).end()::join);
             assertTrue(((StateMachineException) end.getCause()).hasMissedEvents(), end::toString);
-            assertLogHas(log, server);
+            assertLogHasOutcomes(server);
         }
     }
 
@@ -163,19 +163,19 @@ class ReleasedServicesTest {
         }
     }
 
-    private void assertResumes(String kind, String log, Path data, String peer) throws Exception {
+    private void assertResumes(String kind, Path data, String peer) throws Exception {
         try (RaftServer server = startMember(Rules.SERVICE, kind, data, peer)) {
             assertLedger(kind, ServiceClient.of(ReleasedLedger.class, server));
-            assertLogHas(log, server);
+            assertLogHasOutcomes(server);
         }
     }
 
-    private static void assertLogHas(String log, RaftServer server) {
+    private static void assertLogHasOutcomes(RaftServer server) {
         String status = Shell.run(
                         "status", "--endpoints=" + server.clientAddress().orElseThrow())
                 .expect(ExitCode.CLEAN)
                 .out();
-        assertTrue(status.contains("The log has " + log), status);
+        assertTrue(status.contains("The log has outcomes"), status);
     }
 
     /**

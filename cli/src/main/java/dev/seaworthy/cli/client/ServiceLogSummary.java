@@ -77,8 +77,7 @@ final class ServiceLogSummary {
     }
 
     private static String advice(String subject, String processes) {
-        return " " + subject + " switches to outcomes with the service's next @Version, once all " + processes
-                + " are upgraded.";
+        return " " + subject + " switches to outcomes as soon as one of the upgraded " + processes + " leads.";
     }
 
     /** A replica that lags reports an earlier stage, so the highest one is that of the group. */

@@ -16,7 +16,6 @@ import dev.seaworthy.cli.node.TestPorts;
 import dev.seaworthy.cli.typed.ServiceProcess;
 import dev.seaworthy.cli.typed.ServiceProcesses;
 import dev.seaworthy.cli.typed.ServiceProcesses.Code;
-import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.EmbeddedCluster;
@@ -42,11 +41,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades processes of the built releases under load. {@code .ci/run} builds the previous one, and {@code .ci/run
- * upgrade} all.
+ * upgrade} also the last one that has created logs of commands.
  */
 @Tag("e2e")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -56,10 +54,6 @@ class MixedReleasesTest {
     private static final String PREVIOUS = "0.6.0";
     private static final Pattern ALARM =
             Pattern.compile(" ERROR |diverged|rolled back|" + UpgradedProcess.SERVED + "[1-9]");
-
-    /** How 0.5.0 refuses a snapshot after the switch to outcomes, or the switch itself. */
-    private static final Pattern REFUSAL =
-            Pattern.compile("snapshot of version 4, this code knows 2|the cluster runs version 2147483647 ");
 
     @TempDir
     Path home;
@@ -72,19 +66,10 @@ class MixedReleasesTest {
         processes.values().forEach(it -> it.destroyForcibly().onExit().join());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0"})
-    void upgradeAndRollbackRaiseNoAlarm(String release) throws Exception {
-        upgradeFrom(release);
-        restart(1, "0.4.0");
-        restart(2, "0.4.0");
-
-        assertNoAlarm();
-    }
-
     @Test
-    void membersHostsAndNodesOfThePreviousReleaseAreUpgradedUnderLoad() throws Exception {
+    void membersHostsAndNodesOfThePreviousReleaseAreUpgradedAndRolledBackUnderLoad() throws Exception {
         upgradeFrom(PREVIOUS);
+        restart(1, PREVIOUS);
 
         assertNoAlarm();
     }
@@ -151,16 +136,29 @@ class MixedReleasesTest {
 
     @ParameterizedTest
     @EnumSource
-    void typedServiceUpgradesAndSwitchesToOutcomesUnderLoad(ServiceProcess.Kind kind) throws Exception {
+    void serviceThatReplicatesCommandsSwitchesToOutcomesUnderLoad(ServiceProcess.Kind kind) throws Exception {
         assumeBuilt("0.5.0");
         Code next = Code.current(Bookings.NextRules.class);
         try (ServiceProcesses cluster = new ServiceProcesses(home, kind)) {
-            cluster.form(Code.current(Bookings.Rules.class).withClassPath(classPath("0.5.0")));
+            Code current = Code.current(Bookings.Rules.class);
+            cluster.form(current.withClassPath(classPath("0.5.0")));
             ServiceClient<Bookings> client = cluster.client(Bookings.class);
             List<Booking> rows;
             try (BookingLoad load = new BookingLoad(client)) {
-                upgradeAndRollBack(cluster, load, kind.isHost());
-                switchToOutcomes(cluster, load, next);
+                deployAll(cluster, load, current.withClassPath(classPath(PREVIOUS)));
+                awaitServiceLog(cluster, "commands", 3);
+
+                cluster.deploy(1, current);
+                cluster.transferLeadership(1);
+                awaitServiceLog(cluster, "outcomes", 3);
+                // The previous release leads again, now with outcomes.
+                cluster.transferLeadership(2);
+                deployAll(cluster, load, next);
+                CallFailedException failure = assertThrows(
+                        CallFailedException.class,
+                        cluster.client(Bookings.Next.class).blocking()::bookAndFail);
+                assertEquals(CallFailedException.Reason.BUG, failure.reason());
+                load.awaitProgress();
                 rows = load.finish();
             }
             assertRows(rows, cluster, client, IDS);
@@ -173,20 +171,6 @@ class MixedReleasesTest {
                                 .filter(it -> !it.contains("bookAndFail"))
                                 .toList());
             }
-
-            // All at once, so that no intact replica can repair what the release may have damaged.
-            for (int id : IDS) {
-                cluster.stop(id);
-            }
-            cluster.startAll(next.withClassPath(classPath("0.5.0")));
-            for (int id : IDS) {
-                String error = cluster.awaitHalt(id);
-                assertTrue(REFUSAL.matcher(error).find(), error);
-            }
-            cluster.killAll();
-            cluster.startAll(next);
-            cluster.awaitHealth();
-            assertRows(rows, cluster, client, IDS);
 
             if (kind.isHost()) {
                 Shell.run("host", "rebalance", cluster.endpointsOption()).expect(ExitCode.CLEAN);
@@ -205,42 +189,11 @@ class MixedReleasesTest {
         }
     }
 
-    private static void upgradeAndRollBack(ServiceProcesses cluster, BookingLoad load, boolean ofHosts)
-            throws Exception {
-        Code current = Code.current(Bookings.Rules.class);
-        load.awaitProgress();
-        assertEquals(List.of(), cluster.status().json().findValuesAsText("serviceLog"));
-        for (int id : IDS) {
-            cluster.deploy(id, current);
-            load.awaitProgress();
-            awaitServiceLog(cluster, "commands", id);
-        }
-        if (ofHosts) {
-            Shell.run("host", "rebalance", "--dry-run", cluster.endpointsOption())
-                    .expect(ExitCode.CLEAN);
-        }
-        cluster.deploy(2, current.withClassPath(classPath("0.5.0")));
-        load.awaitProgress();
-        if (ofHosts) {
-            Shell.Outcome refused = Shell.run("host", "rebalance", "--timeout=3s", cluster.endpointsOption());
-            assertTrue(refused.code() != ExitCode.CLEAN && refused.err().contains("upgrade it"), refused.err());
-        }
-        awaitServiceLog(cluster, "commands", 2);
-        cluster.deploy(2, current);
-    }
-
-    private static void switchToOutcomes(ServiceProcesses cluster, BookingLoad load, Code next) throws Exception {
+    private static void deployAll(ServiceProcesses cluster, BookingLoad load, Code code) throws Exception {
         for (int id : IDS) {
             load.awaitProgress();
-            awaitServiceLog(cluster, "commands", 3);
-            cluster.deploy(id, next);
+            cluster.deploy(id, code);
         }
-        awaitServiceLog(cluster, "outcomes", 3);
-        load.awaitProgress();
-        CallFailedException failure = assertThrows(
-                CallFailedException.class, cluster.client(Bookings.Next.class).blocking()::bookAndFail);
-        assertEquals(StateMachineException.Kind.REFUSED, failure.kind());
-        assertTrue(failure.getMessage().matches("(?s).*bookAndFail.*IllegalStateException.*"), failure.getMessage());
         load.awaitProgress();
     }
 

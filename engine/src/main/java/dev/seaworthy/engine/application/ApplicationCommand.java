@@ -157,7 +157,7 @@ public sealed interface ApplicationCommand {
 
     /**
      * Switches the cluster to {@link Outcome}s. It is encoded as an {@link Upgrade} to one of the two highest versions,
-     * because release 0.5.0 halts at that, whereas it would skip an unknown entry.
+     * so that a state machine without outcomes halts at it.
      *
      * @param afterCommands whether commands may precede it in the log
      */

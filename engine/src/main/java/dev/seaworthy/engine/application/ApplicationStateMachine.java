@@ -180,7 +180,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
     private byte[] applyOutcome(long index, long timeNanos, ApplicationCommand.Outcome last) {
         InputStream whole = view.outcomes().assemble(last);
         view = view.withOutcomes(view.outcomes().after(last));
-        EntryContext context = new EntryContext(new EntryContext.Entry(index, timeNanos, 1, null), view, limits);
+        EntryContext context = new EntryContext(new EntryContext.Entry(index, timeNanos, 1, null, true), view, limits);
         if (last.timerId() != null) {
             context.cancel(last.timerId());
         }
@@ -199,7 +199,8 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             if (timer == null || timer.deadlineNanos() > timeNanos) {
                 return;
             }
-            EntryContext context = new EntryContext(new EntryContext.Entry(index, timeNanos, 1, stamp), view, limits);
+            EntryContext context = new EntryContext(
+                    new EntryContext.Entry(index, timeNanos, 1, stamp, evaluator() != null), view, limits);
             context.cancel(timer.id());
             try {
                 ((CommandHandler) inner).onTimer(context, timer.id());
@@ -403,8 +404,8 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             if (outcome != null) {
                 return applyOutcome(index, timeNanos, outcome);
             }
-            EntryContext context =
-                    new EntryContext(new EntryContext.Entry(index, timeNanos, commandVersion, stamp), view, limits);
+            EntryContext context = new EntryContext(
+                    new EntryContext.Entry(index, timeNanos, commandVersion, stamp, evaluator() != null), view, limits);
             try {
                 byte[] result = ((CommandHandler) inner).apply(context, command);
                 close(context);

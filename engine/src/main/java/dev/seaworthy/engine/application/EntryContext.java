@@ -1,7 +1,7 @@
 package dev.seaworthy.engine.application;
 
 import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.engine.evaluation.ServedContext;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,13 +9,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The context of one call of a handler. It collects the call's effects in a new view. Not thread safe. */
-final class EntryContext implements CommandContext {
+final class EntryContext implements ServedContext {
     private static final int SCHEDULE = 1;
     private static final int CANCEL = 2;
     private static final int PUBLISH = 3;
 
     /** @param stamp null if there is none */
-    record Entry(long index, long timeNanos, int commandVersion, LeaderStamp stamp) {}
+    record Entry(long index, long timeNanos, int commandVersion, LeaderStamp stamp, boolean hasEvaluator) {}
 
     private final Entry entry;
     private final ApplicationLimits limits;
@@ -34,6 +34,11 @@ final class EntryContext implements CommandContext {
     @Override
     public long index() {
         return entry.index();
+    }
+
+    @Override
+    public boolean hasEvaluator() {
+        return entry.hasEvaluator();
     }
 
     @Override

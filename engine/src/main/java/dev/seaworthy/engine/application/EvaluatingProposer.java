@@ -39,7 +39,8 @@ import java.util.stream.Collectors;
  *       waits when its caller has given up.
  * </ul>
  *
- * <p>Until the cluster has switched to outcomes, commands are appended as they are. Used on the replica's thread.
+ * <p>A log begins to have outcomes with an {@link ApplicationCommand.EnableOutcomes}. The leader appends that before
+ * the first call, and at once if the log has the commands of an earlier release. Used on the replica's thread.
  */
 final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor {
     private final HostedApplication application;
@@ -50,7 +51,7 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
     private final StateBudgetTracker budget;
     private ExtensionHost host;
 
-    /** Null unless this replica leads and has had a proposal in its term. */
+    /** Null unless this replica leads and has had work in its term. */
     private Leadership leadership;
 
     private long evaluations;
@@ -104,6 +105,9 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
     @Override
     public void afterRun() {
         endIfDeposed();
+        if (leadership == null && host.isReadyLeader() && hasOnlyCommands()) {
+            leadership = new Leadership();
+        }
         if (leadership != null && host.isReadyLeader()) {
             leadership.advance();
         }
@@ -122,6 +126,10 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
     @Override
     public void stop() {
         end(Reason.HALTED);
+    }
+
+    private boolean hasOnlyCommands() {
+        return !application.view().hasOutcomes() && application.evaluator().hasCommands();
     }
 
     private void endIfDeposed() {
@@ -159,6 +167,8 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
 
         private long retryAfterIndex = -1;
 
+        private boolean isEnablingOutcomes;
+
         boolean isCurrent() {
             return host.core().role() == RoleName.LEADER
                     && host.core().term() == term
@@ -184,12 +194,12 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             } else if (appender.isBlocked()) {
                 postpone();
                 inNextRun(appender::flush);
-            } else if (!queue.isEmpty() && application.view().hasOutcomes()) {
-                if (appender.acceptsBatch(queue.size())) {
+            } else if (application.view().hasOutcomes()) {
+                if (!queue.isEmpty() && appender.acceptsBatch(queue.size())) {
                     startJob();
                 }
-            } else if (!queue.isEmpty() && !versions.holdsCommands()) {
-                inNextRun(this::appendCommands);
+            } else if (!isEnablingOutcomes) {
+                enableOutcomes();
             }
         }
 
@@ -206,16 +216,18 @@ final class EvaluatingProposer implements ReplicaExtension, ProposalInterceptor 
             return job != null ? job.nextDeadlineNanos() : mustWait() ? retryNanos : Long.MAX_VALUE;
         }
 
-        /** A command that follows the switch in the log is void, and comes back. */
-        private void appendCommands() {
-            while (!queue.isEmpty() && !application.view().hasOutcomes()) {
-                QueuedCall call = queue.remove();
-                byte[] payload = stamper.stamp(call.proposed).orElse(call.proposed);
-                Admission admission = host.append(call.proposed, payload, outcome -> appender.report(call, outcome));
-                if (!admission.isAccepted()) {
-                    host.refuse(call.listener, admission.refusal(), payload.length);
-                }
+        private void enableOutcomes() {
+            isEnablingOutcomes = true;
+            if (hasOnlyCommands()) {
+                host.probe(EvaluationProbe.SWITCHED_AFTER_COMMANDS);
             }
+            byte[] entry = prefix.add(new ApplicationCommand.EnableOutcomes(hasOnlyCommands()).encode());
+            host.replica().propose(entry, outcome -> {
+                isEnablingOutcomes = false;
+                if (!(outcome instanceof ProposalOutcome.Committed)) {
+                    postpone();
+                }
+            });
         }
 
         private void startJob() {

@@ -223,9 +223,7 @@ final class OutcomeAppender {
 
     /** For a sender that meets another one's answer, the session has ended: its own command was not executed. */
     private ProposalOutcome asSeenBySender(QueuedCall call, ProposalOutcome outcome) {
-        if (call.execute == null
-                || !application.view().hasOutcomes()
-                || !(outcome instanceof ProposalOutcome.Committed committed)) {
+        if (call.execute == null || !(outcome instanceof ProposalOutcome.Committed committed)) {
             return outcome;
         }
         SessionReply reply = SessionReply.decode(committed.result());

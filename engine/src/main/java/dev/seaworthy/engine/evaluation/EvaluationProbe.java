@@ -4,10 +4,6 @@ package dev.seaworthy.engine.evaluation;
 public enum EvaluationProbe {
     /** A cluster that has commands in its log switches to outcomes. */
     SWITCHED_AFTER_COMMANDS,
-    /** A new cluster switches although a member has not answered. */
-    SWITCHED_WITHOUT_ALL_REPLIES,
-    /** A new cluster keeps replicating commands, because a member supports nothing else. */
-    SWITCH_DECLINED,
     /** A proposal is refused because too many wait. */
     QUEUE_FULL,
     /** A repeated command is logged without an outcome. */

@@ -249,25 +249,6 @@ class ServiceMistakesTest {
     }
 
     @Test
-    void upgradeAmongCommandsPassesOnlyIfNewBehaviorWaitsForItsVersion() {
-        Service<Bank> old = Service.of(Bank.class, Rules::new);
-        assertPasses(simulation(NewBank.class, NewRules::new)
-                .calls((bank, turn) -> bank.close("ann"))
-                .upgradingFrom(old)
-                .replicatingCommands());
-
-        Function<Transaction, NewBank> eager = tx -> new NewRules(tx) {
-            @Override
-            long credit(long amount) {
-                return amount - 1;
-            }
-        };
-        assertFinds(
-                simulation(NewBank.class, eager).upgradingFrom(old).replicatingCommands(),
-                "does not wait for the cluster's version");
-    }
-
-    @Test
     void correctionWithoutAVersionPassesWithAWarning() {
         Service<Bank> faulty = Service.of(Bank.class, tx -> new Rules(tx) {
             @Override
@@ -382,17 +363,6 @@ class ServiceMistakesTest {
         String message =
                 assertThrows(AssertionError.class, strict.seeds(1, 3)::run).getMessage();
         assertTrue(message.contains("expire threw java.lang.IllegalStateException"), message);
-    }
-
-    @Tag("release")
-    @Test
-    void bugInATimerWithAWideClauseIsAlsoFoundAmongCommands() {
-        ServiceSimulation<Holds> simulation =
-                expiringWith(IllegalStateException::new).replicatingCommands();
-        assertWarns(simulation, "expire threw java.lang.IllegalStateException");
-        assertThrows(
-                AssertionError.class,
-                simulation.strict().inOneGroup().withoutScratchChecks().seeds(1, 3)::run);
     }
 
     @Test

@@ -98,7 +98,7 @@ public record Caller(
                 ? new CallFailedException(
                         Reason.VERSION,
                         method.name() + " was refused: idempotency keys need a cluster that has switched to"
-                                + " outcomes; see docs/embedders/versions.md",
+                                + " outcomes; see docs/operators/upgrade.md",
                         reply.failure())
                 : reply.failure();
     }

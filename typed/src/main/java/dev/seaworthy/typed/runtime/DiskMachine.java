@@ -50,7 +50,7 @@ public final class DiskMachine implements DurableStateMachine, EvaluatingHandler
 
     @Override
     public byte[] apply(CommandContext context, byte[] command) {
-        return dispatcher.apply(context, command, "");
+        return dispatcher.replay(context, command);
     }
 
     @Override

@@ -3,7 +3,9 @@ package dev.seaworthy.typed.runtime;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
 import dev.seaworthy.engine.evaluation.Evaluator;
+import dev.seaworthy.engine.evaluation.ServedContext;
 import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.typed.TableAccess;
@@ -135,6 +137,19 @@ final class Dispatcher {
             BackgroundTasks.report(outcome, observer);
         }
         return Reply.withPosition(next.position(), outcome.reply());
+    }
+
+    /**
+     * Applies a command that a leader of release 0.6.0 or earlier has appended.
+     *
+     * @throws IncompatibleStateException behind a wrapper, where every replica would go on running the rules
+     */
+    byte[] replay(CommandContext context, byte[] command) {
+        if (context instanceof ServedContext served && !served.hasEvaluator()) {
+            throw new IncompatibleStateException("a service cannot run behind a wrapper: give the server the result of"
+                    + " inMemory() or onDisk() itself");
+        }
+        return apply(context, command, "");
     }
 
     /** @param caller empty except in tests, because the log does not have it */

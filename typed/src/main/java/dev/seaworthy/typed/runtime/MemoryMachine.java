@@ -61,7 +61,7 @@ public final class MemoryMachine implements InMemoryStateMachine, EvaluatingHand
 
     @Override
     public byte[] apply(CommandContext context, byte[] command) {
-        return dispatcher.apply(context, command, "");
+        return dispatcher.replay(context, command);
     }
 
     /** The same for a test that names the caller. */

@@ -78,7 +78,7 @@ final class SchemaGuard {
                 .ifPresent(path -> {
                     throw new IncompatibleStateException(
                             path + " is retired, but the log still has commands: put it back"
-                                    + " until the cluster has switched to outcomes; see docs/embedders/versions.md");
+                                    + " until the cluster has switched to outcomes; see docs/operators/upgrade.md");
                 });
     }
 

@@ -82,7 +82,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
                 && TOO_OLD.matcher(content).matches()) {
             return Kind.UNSUPPORTED.because(
                     "this needs release 0.6.0 on all replicas, and for a command a cluster that has"
-                            + " switched to outcomes; see docs/embedders/versions.md");
+                            + " switched to outcomes; see docs/operators/upgrade.md");
         }
         Kind kind = kindOf(method, status);
         return new JsonAnswer(kind, kind == Kind.REJECTED ? status : kind.error, content);

@@ -130,7 +130,7 @@ public final class BackupContent {
         StateConverter.Progress reached = suspends ? converter.suspend(database) : converter.inspect(database);
         if (suspends && !reached.hasOutcomes() && reached.lastCommand() > 0) {
             throw new IOException("its cluster replicates commands, as in release 0.5.0, so it could never be resumed:"
-                    + " omit --suspended, or save a backup after the switch to outcomes in docs/embedders/versions.md");
+                    + " omit --suspended, or save a backup after the switch to outcomes in docs/operators/upgrade.md");
         }
         isOnDisk = toDisk && reached.lastCommand() > 0;
         last = new EntryId(last.term(), Math.max(last.index(), reached.lastCommand()));

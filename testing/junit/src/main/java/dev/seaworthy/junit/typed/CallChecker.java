@@ -82,15 +82,9 @@ final class CallChecker implements CallObserver {
         } else if (failure.thrown() != null && !isAnswered) {
             throw bug(call, failure.thrown());
         } else if (failure.timerId() != null && failure.cause() == CallFailure.Cause.EXCEPTION) {
-            warnOfWideClause(failure.method(), failure.thrown());
+            warnings.accept("a timer's call of " + failure.method() + " threw " + Stacks.describe(failure.thrown())
+                    + ", which only its wide throws clause allows, so the timer is logged and parked");
         }
-    }
-
-    /** Tests of release 0.5.0 have passed with such a timer, so only a strict one fails. */
-    private void warnOfWideClause(String method, Throwable thrown) {
-        warnings.accept("a timer's call of " + method + " threw " + Stacks.describe(thrown)
-                + ", which only its wide throws clause allows, so the timer is logged and "
-                + (checks.hasOutcomes() ? "parked" : "dropped"));
     }
 
     /**
@@ -99,8 +93,7 @@ final class CallChecker implements CallObserver {
      */
     void onCorrected(Execution execution, State actual) {
         abandonSpecification(execution.invocation().method().name() + " behaves differently in the earlier code, at the"
-                + " same version. That is safe only if the cluster has switched to outcomes; test one of release"
-                + " 0.5.0 with replicatingCommands()");
+                + " same version");
         checks.invariants().forEach(it -> check(it, execution, actual));
     }
 
@@ -121,10 +114,6 @@ final class CallChecker implements CallObserver {
             return;
         } else if (actual.failure() == null) {
             onSuccess.accept(method.name());
-        } else if (!checks.hasOutcomes()
-                && method.kind() == ServiceMethod.Kind.TIMER
-                && method.isUnforeseen(result.thrown())) {
-            warnOfWideClause(method.name(), result.thrown());
         }
         if (specification != null) {
             compare(execution, result, actual);

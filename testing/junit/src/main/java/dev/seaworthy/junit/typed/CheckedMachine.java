@@ -48,7 +48,6 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
     private final Supplier<CallChecker> checkers;
 
     private final boolean keepsHistory;
-    private final boolean hasOutcomes;
     private final ByteArrayOutputStream history = new ByteArrayOutputStream();
     private MemoryMachine machine;
     private CallChecker checker;
@@ -71,15 +70,14 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
         public void publish(String topic, byte[] payload) {}
     }
 
-    CheckedMachine(Definition definition, Supplier<CallChecker> checkers, boolean keepsHistory, boolean hasOutcomes) {
-        this.hasOutcomes = hasOutcomes;
+    CheckedMachine(Definition definition, Supplier<CallChecker> checkers, boolean keepsHistory) {
         this.checkers = checkers;
         this.keepsHistory = keepsHistory;
         reset(definition);
     }
 
     static CheckedMachine unchecked(Definition definition) {
-        return new CheckedMachine(definition, null, false, false);
+        return new CheckedMachine(definition, null, false);
     }
 
     /** A script names its caller in its request, which a server does not trust. */
@@ -103,23 +101,21 @@ final class CheckedMachine implements InMemoryStateMachine, EvaluatingHandler, C
 
     @Override
     public Evaluator evaluator() {
-        return !hasOutcomes
-                ? null
-                : new ForwardingEvaluator(machine.evaluator()) {
-                    @Override
-                    public Batch begin(Basis basis, EvaluationListener failures) {
-                        return EvaluatedCall.recording(super.begin(basis, failures), basis, checker == null);
-                    }
+        return new ForwardingEvaluator(machine.evaluator()) {
+            @Override
+            public Batch begin(Basis basis, EvaluationListener failures) {
+                return EvaluatedCall.recording(super.begin(basis, failures), basis, checker == null);
+            }
 
-                    // The specification cannot wait for a worker, because it changes with the next entry.
-                    @Override
-                    public Query prepare(byte[] query, EvaluationListener failures) {
-                        byte[] refusal = machine.refusalOfRoute(AuthenticatedRequest.decode(withCallerOfScript(query))
-                                .bytes());
-                        byte[] answer = refusal == null ? query(query) : refusal;
-                        return queryOf(() -> answer);
-                    }
-                };
+            // The specification cannot wait for a worker, because it changes with the next entry.
+            @Override
+            public Query prepare(byte[] query, EvaluationListener failures) {
+                byte[] refusal = machine.refusalOfRoute(
+                        AuthenticatedRequest.decode(withCallerOfScript(query)).bytes());
+                byte[] answer = refusal == null ? query(query) : refusal;
+                return queryOf(() -> answer);
+            }
+        };
     }
 
     @Override

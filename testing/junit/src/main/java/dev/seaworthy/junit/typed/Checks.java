@@ -11,7 +11,6 @@ import java.util.function.Predicate;
  * @param specification null if there is none
  * @param readsCode whether the {@link CodeCheck} runs
  * @param isStrict whether warnings fail the simulation
- * @param hasOutcomes false if every replica runs every command
  * @param needsSuccess whether the simulation fails if no command succeeds
  */
 record Checks(
@@ -19,7 +18,6 @@ record Checks(
         Function<Transaction, ?> specification,
         boolean readsCode,
         boolean isStrict,
-        boolean hasOutcomes,
         boolean needsSuccess) {
     record Invariant(String name, Predicate<Transaction> holds) {}
 }

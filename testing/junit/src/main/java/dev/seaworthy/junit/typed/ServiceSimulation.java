@@ -83,7 +83,7 @@ public final class ServiceSimulation<S> {
     /** Simulates a service, with its tables in memory. */
     public static <S> ServiceSimulation<S> of(Service<S> service) {
         return new ServiceSimulation<>(
-                service, List.of(), List.of(), new Checks(List.of(), null, true, false, true, true), null);
+                service, List.of(), List.of(), new Checks(List.of(), null, true, false, true), null);
     }
 
     /** Adds a script. Clients choose among all with equal probability. */
@@ -107,13 +107,8 @@ public final class ServiceSimulation<S> {
         List<Checks.Invariant> all = Stream.concat(
                         checks.invariants().stream(), Stream.of(new Checks.Invariant(name, holds)))
                 .toList();
-        return with(new Checks(
-                all,
-                checks.specification(),
-                checks.readsCode(),
-                checks.isStrict(),
-                checks.hasOutcomes(),
-                checks.needsSuccess()));
+        return with(
+                new Checks(all, checks.specification(), checks.readsCode(), checks.isStrict(), checks.needsSuccess()));
     }
 
     /**
@@ -132,12 +127,7 @@ public final class ServiceSimulation<S> {
      */
     public ServiceSimulation<S> specification(Function<Transaction, ? extends S> instances) {
         return with(new Checks(
-                checks.invariants(),
-                instances,
-                checks.readsCode(),
-                checks.isStrict(),
-                checks.hasOutcomes(),
-                checks.needsSuccess()));
+                checks.invariants(), instances, checks.readsCode(), checks.isStrict(), checks.needsSuccess()));
     }
 
     /**
@@ -150,32 +140,12 @@ public final class ServiceSimulation<S> {
     }
 
     /**
-     * Simulates a cluster of release 0.5.0 that has not switched to outcomes, in which every replica runs every
-     * command. During an {@linkplain #upgradingFrom upgrade}, both definitions must then do the same until the version
-     * rises.
-     */
-    public ServiceSimulation<S> replicatingCommands() {
-        return with(new Checks(
-                checks.invariants(),
-                checks.specification(),
-                checks.readsCode(),
-                checks.isStrict(),
-                false,
-                checks.needsSuccess()));
-    }
-
-    /**
      * Allows the rules to call clocks, random numbers, settings, files and the network, for example for logging.
      * Extreme arguments are then not tried, because they could do harm outside the test.
      */
     public ServiceSimulation<S> withoutCodeCheck() {
         return with(new Checks(
-                checks.invariants(),
-                checks.specification(),
-                false,
-                checks.isStrict(),
-                checks.hasOutcomes(),
-                checks.needsSuccess()));
+                checks.invariants(), checks.specification(), false, checks.isStrict(), checks.needsSuccess()));
     }
 
     /**
@@ -185,23 +155,13 @@ public final class ServiceSimulation<S> {
      */
     public ServiceSimulation<S> strict() {
         return with(new Checks(
-                checks.invariants(),
-                checks.specification(),
-                checks.readsCode(),
-                true,
-                checks.hasOutcomes(),
-                checks.needsSuccess()));
+                checks.invariants(), checks.specification(), checks.readsCode(), true, checks.needsSuccess()));
     }
 
     /** Lets the simulation pass although no command has succeeded in any seed. By default, it fails then. */
     public ServiceSimulation<S> acceptingNoSuccess() {
-        return with(new Checks(
-                checks.invariants(),
-                checks.specification(),
-                checks.readsCode(),
-                checks.isStrict(),
-                checks.hasOutcomes(),
-                false));
+        return with(
+                new Checks(checks.invariants(), checks.specification(), checks.readsCode(), checks.isStrict(), false));
     }
 
     private ServiceSimulation<S> with(Checks other) {
@@ -232,14 +192,11 @@ public final class ServiceSimulation<S> {
      * arguments, and no warnings.
      *
      * @throws IllegalArgumentException if the number is not positive
-     * @throws IllegalStateException after {@link #replicatingCommands}, or as {@link #inOneGroup} does for the rules
+     * @throws IllegalStateException as {@link #inOneGroup} does for the rules
      */
     public ShardedSimulation<S> inShards(int groups) {
         if (groups < 1) {
             throw new IllegalArgumentException("keys need at least 1 group, not " + groups);
-        } else if (!checks.hasOutcomes()) {
-            throw new IllegalStateException(
-                    "groups that replicate commands cannot call each other or check their keys");
         }
         var _ = checkCode(definitionOf(service));
         List<ShardedApplication.Script<S>> clients = scripts.stream()
@@ -301,12 +258,11 @@ public final class ServiceSimulation<S> {
         return new CheckedMachine(
                 definitionOf(service),
                 () -> new CallChecker(checks, succeeded::add, findings),
-                checks.specification() != null,
-                checks.hasOutcomes());
+                checks.specification() != null);
     }
 
     private CheckedMachine previousMachine() {
-        return new CheckedMachine(definitionOf(previous), null, checks.specification() != null, checks.hasOutcomes());
+        return new CheckedMachine(definitionOf(previous), null, checks.specification() != null);
     }
 
     static Definition definitionOf(Service<?> service) {
