@@ -1,7 +1,7 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.ServiceOptions;
+import dev.seaworthy.service.ServerSettings;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,7 +23,7 @@ public record AddressMap(TreeMap<Long, HostPort> byNode) {
      * @throws IllegalArgumentException where it is anything else
      */
     static AddressMap parse(String text) {
-        return new AddressMap(ServiceOptions.addresses(text));
+        return new AddressMap(ServerSettings.addresses(text));
     }
 
     @Override

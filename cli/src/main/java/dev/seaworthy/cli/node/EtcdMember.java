@@ -1,16 +1,13 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.cli.etcdflags.EtcdEndpoints;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.cli.etcdflags.InitialCluster;
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.ClientEndpoints;
-import dev.seaworthy.service.ServiceOptions;
-import dev.seaworthy.service.net.ClientCertificates;
+import dev.seaworthy.service.ServerSettings;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreException;
@@ -64,17 +61,17 @@ final class EtcdMember {
      *
      * @param routes the addresses that replace those of the list, by node id
      */
-    FirstStart firstStart(ServiceOptions server, Map<Long, HostPort> routes) {
+    FirstStart firstStart(ServerSettings server, Map<Long, HostPort> routes) {
         TreeMap<Long, HostPort> addresses = cluster.peers();
         addresses.putAll(routes);
         FormationOptions options = new FormationOptions(
-                server.data(),
+                server.directory,
                 MemberList.of(cluster.nodeId(), cluster.peers(), cluster.token()),
-                server.listenPeer(),
+                server.listenPeer,
                 addresses,
-                server.tls(),
-                server.plaintextAnywhere(),
-                server.peerPort());
+                server.tls,
+                server.plaintextAnywhere,
+                server.peerPort);
         return new FirstStart(options, cluster.peerUrl().address(), cluster.existing());
     }
 
@@ -95,26 +92,19 @@ final class EtcdMember {
         }
     }
 
-    /** The options of the server of this node id. */
-    ServiceOptions options(Path data, long self) {
-        ClientEndpoints clients = endpoints.clients();
-        return new ServiceOptions(
-                data,
-                HostNameResolver.of(cluster.peers(), cluster.nodeId()).listenAddress(endpoints.listenPeer()),
-                clients.listeners().get(0).address(),
-                peers(self),
-                // The list has no client URLs; each member publishes its own.
-                Map.of(),
-                endpoints.peerTls(),
-                // An http URL asks for plaintext explicitly.
-                true,
-                ServiceOptions.REQUEST_TIMEOUT,
-                Version.number(),
-                metrics,
-                clients.certificates() == ClientCertificates.OPTIONAL,
-                cluster.name(),
-                Optional.of(clients),
-                endpoints.peerPort());
+    /** Adds the directory and the addresses of the server with this node id. */
+    void describe(ServerSettings server, Path data, long self) {
+        server.directory = data;
+        server.listenPeer =
+                HostNameResolver.of(cluster.peers(), cluster.nodeId()).listenAddress(endpoints.listenPeer());
+        server.peers = peers(self);
+        server.tls = endpoints.peerTls();
+        // An http URL asks for plaintext explicitly.
+        server.plaintextAnywhere = true;
+        server.ops = metrics;
+        server.name = cluster.name();
+        server.clientEndpoints = endpoints.clients();
+        server.peerPort = endpoints.peerPort();
     }
 
     /**

@@ -9,8 +9,7 @@ import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.KvServer;
 import dev.seaworthy.service.RootUser;
-import dev.seaworthy.service.ServiceOptions;
-import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.ServerSettings;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
@@ -130,20 +129,15 @@ public final class NodeCommand implements Callable<Integer> {
     }
 
     private static KvServer start(NodeSettings settings, UserMachine machine) {
-        ServiceOptions options = settings.options();
-        ServiceTuning tuning = settings.tuning();
+        ServerSettings server = settings.server();
+        server.machine = machine;
         try {
             if (settings.rootPassword().isPresent()) {
                 RootPassword password = settings.rootPassword().get();
-                return new RootUser(password.origin(), password::read).start(options, tuning, machine);
+                return new RootUser(password.origin(), password::read).start(server);
             }
-            RootUser.clearPending(options.data());
-            if (machine instanceof UserMachine.Durable durable) {
-                return KvServer.startDurable(options, tuning, durable.factory());
-            }
-            return machine instanceof UserMachine.InMemory inMemory
-                    ? KvServer.start(options, tuning, inMemory::machine)
-                    : KvServer.start(options, tuning);
+            RootUser.clearPending(server.directory);
+            return KvServer.start(server);
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {

@@ -16,9 +16,10 @@ import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.ClientLimits;
-import dev.seaworthy.service.ServiceOptions;
-import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.ServerSettings;
+import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreException;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
@@ -238,10 +240,10 @@ final class NodeOptions {
     /** @throws BadInputException if a setting is invalid or missing */
     NodeSettings settings(Map<String, String> environment) {
         EtcdFlags etcd = EtcdFlags.read(etcdArguments, environment, NodeConfigKeys.sharedWithEtcd(), peers != null);
-        // The options come last, because they open the data directory.
+        // The addresses come last, because they open the data directory.
         Level logLevel =
                 etcd.get("log-level").map(it -> it.as(NodeOptions::logLevel)).orElse(Level.INFO);
-        ServiceTuning tuning = tuning(etcd);
+        ServerSettings server = tuning(etcd);
         if (peerTlsTransition) {
             etcd.warn("--peer-tls-transition is set: any host that can reach the peer port can act as a member,"
                     + " without a certificate; remove it once all members have certificates");
@@ -250,28 +252,27 @@ final class NodeOptions {
                 .map(it -> it.as(Path::of))
                 .or(() -> Optional.ofNullable(data));
         if (peers != null || !etcd.describeMember()) {
-            ServiceOptions options = options(required(named.orElse(null), "--data"), etcd);
-            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty(), etcd.rootPassword());
+            describe(server, required(named.orElse(null), "--data"), etcd);
+            return new NodeSettings(server, logLevel, etcd.warnings(), Optional.empty(), etcd.rootPassword());
         }
         Path directory = named.orElseGet(() -> Path.of(InitialCluster.nameOf(etcd) + ".etcd"));
         boolean hasData = !FormationDirectory.isUnformed(directory);
         EtcdMember member = member(etcd, hasData);
         if (hasData) {
-            ServiceOptions options = member.options(directory, checkedNodeId(directory, member.identity(directory)));
-            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty(), etcd.rootPassword());
+            member.describe(server, directory, checkedNodeId(directory, member.identity(directory)));
+            return new NodeSettings(server, logLevel, etcd.warnings(), Optional.empty(), etcd.rootPassword());
         }
         if (id != null || clusterId != null) {
             throw new BadInputException(directory + " holds no data; a node forms or joins a cluster only without --id"
                     + " and --cluster-id, which describe existing data");
         }
-        ServiceOptions options = member.options(directory, member.cluster().nodeId());
+        member.describe(server, directory, member.cluster().nodeId());
         if (!member.cluster().existing()) {
             // Only for a new cluster, because release 0.3.0 has run with these values.
             etcd.rootPassword().ifPresent(RootPassword::read);
         }
-        FirstStart firstStart = member.firstStart(options, peerRoutes.byNode());
-        return new NodeSettings(
-                options, tuning, logLevel, etcd.warnings(), Optional.of(firstStart), etcd.rootPassword());
+        FirstStart firstStart = member.firstStart(server, peerRoutes.byNode());
+        return new NodeSettings(server, logLevel, etcd.warnings(), Optional.of(firstStart), etcd.rootPassword());
     }
 
     private static Level logLevel(String name) {
@@ -284,29 +285,29 @@ final class NodeOptions {
         };
     }
 
-    private ServiceTuning tuning(EtcdFlags etcd) {
-        Duration electionTimeout = etcd.unlessSet(
-                        "election-timeout", "--election-timeout-millis", electionTimeoutMillis)
+    private ServerSettings tuning(EtcdFlags etcd) {
+        ServerSettings server = new ServerSettings();
+        server.version = Version.number();
+        server.peerRoutes = peerRoutes.byNode();
+        server.divergencePolicy = divergencePolicy;
+        server.electionPriority = electionPriority;
+        etcd.unlessSet("election-timeout", "--election-timeout-millis", electionTimeoutMillis)
                 .map(it -> it.as(Long::valueOf))
                 .or(() -> Optional.ofNullable(electionTimeoutMillis))
-                .map(Duration::ofMillis)
-                .orElse(ServiceTuning.ELECTION_TIMEOUT);
+                .ifPresent(millis -> server.electionTimeout = Duration.ofMillis(millis));
+        if (snapshotEntries != null) {
+            server.snapshotEntries = OptionalInt.of(Math.clamp(snapshotEntries, Integer.MIN_VALUE, Integer.MAX_VALUE));
+        }
         try {
-            return new ServiceTuning(
-                    peerRoutes.byNode(),
-                    snapshotEntries == null
-                            ? ServiceTuning.SNAPSHOT_ENTRIES
-                            : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
-                    electionTimeout,
-                    snapshotEntries == null,
-                    api.toOptions(etcd),
-                    divergencePolicy,
-                    CorruptCheckFlags.checksInitially(etcd),
-                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams(), maxWatchBufferBytes),
-                    electionPriority);
+            server.api = api.toOptions(etcd);
+            server.initialCorruptCheck = CorruptCheckFlags.checksInitially(etcd);
+            server.clientLimits =
+                    new ClientLimits(maxConnections, maxWatchStreams, api.maxConcurrentStreams(), maxWatchBufferBytes);
+            server.checkRanges();
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }
+        return server;
     }
 
     private EtcdMember member(EtcdFlags etcd, boolean hasData) {
@@ -327,7 +328,7 @@ final class NodeOptions {
                 new HealthPort(healthPort));
     }
 
-    private ServiceOptions options(Path directory, EtcdFlags etcd) {
+    private void describe(ServerSettings server, Path directory, EtcdFlags etcd) {
         long self = checkedNodeId(directory, identity(directory));
         TreeMap<Long, HostPort> members = required(peers, "--peers").byNode();
         TreeMap<Long, HostPort> clientAddresses = required(clients, "--clients").byNode();
@@ -345,21 +346,18 @@ final class NodeOptions {
             requireLoopback(peer);
             requireLoopback(client);
         }
-        return new ServiceOptions(
-                directory,
-                peer,
+        server.directory = directory;
+        server.listenPeer = peer;
+        server.peers = members;
+        server.clients = clientAddresses;
+        server.tls = certificates;
+        server.plaintextAnywhere = plaintextAnywhere;
+        server.ops = new HealthPort(healthPort).addTo(metricsOptions(name::listenAddress), etcd::warn);
+        server.clientEndpoints = ClientEndpoints.of(
                 client,
-                members,
-                clientAddresses,
                 certificates,
-                plaintextAnywhere,
-                ServiceOptions.REQUEST_TIMEOUT,
-                Version.number(),
-                new HealthPort(healthPort).addTo(metricsOptions(name::listenAddress), etcd::warn),
-                clientsWithoutCertificate,
-                "",
-                Optional.empty(),
-                new PeerPortOptions(List.of(), AllowedNames.ANY, peerTlsTransition));
+                clientsWithoutCertificate ? ClientCertificates.OPTIONAL : ClientCertificates.REQUIRED);
+        server.peerPort = new PeerPortOptions(List.of(), AllowedNames.ANY, peerTlsTransition);
     }
 
     private Optional<OpsOptions> metricsOptions(UnaryOperator<HostPort> listenAddress) {

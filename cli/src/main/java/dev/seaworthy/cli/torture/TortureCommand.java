@@ -17,7 +17,7 @@ import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.ShutdownHook;
 import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.zoo.ZooOption;
-import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.ServerSettings;
 import dev.seaworthy.torture.DiskFullInjector;
 import dev.seaworthy.torture.FaultKind;
 import dev.seaworthy.torture.FaultSchedule;
@@ -128,7 +128,7 @@ public final class TortureCommand implements Callable<Integer> {
             paramLabel = "500ms",
             converter = DurationConverter.class,
             description = "The nodes' shortest election timeout. Increase it on a busy machine; default: 500ms.")
-    private Duration electionTimeout = ServiceTuning.ELECTION_TIMEOUT;
+    private Duration electionTimeout = ServerSettings.ELECTION_TIMEOUT;
 
     @Mixin
     private ZooOption zoo;

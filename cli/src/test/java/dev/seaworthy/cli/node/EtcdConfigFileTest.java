@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.service.ClientEndpoints;
-import dev.seaworthy.service.ServiceOptions;
+import dev.seaworthy.service.ServerSettings;
 import dev.seaworthy.service.net.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,26 +60,26 @@ class EtcdConfigFileTest {
         String page = Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/etcd-flags.md"));
         String yaml = page.split("```text EtcdConfigFileTest", -1)[1].split("```", -1)[0];
 
-        ServiceOptions options = settings(yaml.replaceAll("/etc/seaworthy/\\S+", "HOME/etcd.yml"), Map.of())
-                .options();
+        ServerSettings options = settings(yaml.replaceAll("/etc/seaworthy/\\S+", "HOME/etcd.yml"), Map.of())
+                .server();
 
-        assertEquals("a", options.name());
-        assertEquals(List.of("member"), options.peerPort().allowedNames().commonNames());
+        assertEquals("a", options.name);
+        assertEquals(List.of("member"), options.peerPort.allowedNames().commonNames());
     }
 
     @Test
     void fileDescribesAMemberAndReplacesVariables() throws IOException {
         for (String yaml : List.of(YAML, "\uFEFF" + YAML.replace("\n", "\r\n"))) {
             NodeSettings settings = settings(yaml, Map.of("ETCD_NAME", "other", "ETCD_MAX_TXN_OPS", "1"));
-            ServiceOptions options = settings.options();
-            assertEquals("007", options.name());
-            assertEquals(home.resolve("data"), options.data());
-            assertEquals(List.of("a", "b"), options.peerPort().allowedNames().commonNames());
-            ClientEndpoints clients = options.clientEndpoints().orElseThrow();
+            ServerSettings options = settings.server();
+            assertEquals("007", options.name);
+            assertEquals(home.resolve("data"), options.directory);
+            assertEquals(List.of("a", "b"), options.peerPort.allowedNames().commonNames());
+            ClientEndpoints clients = options.clientEndpoints;
             assertEquals(ClientCertificates.REQUIRED, clients.certificates());
             assertEquals(2, clients.listeners().size());
-            assertEquals(256, settings.tuning().api().maxTxnOps());
-            assertEquals(Duration.ofSeconds(5), settings.tuning().api().watchProgressNotifyInterval());
+            assertEquals(256, settings.server().api.maxTxnOps());
+            assertEquals(Duration.ofSeconds(5), settings.server().api.watchProgressNotifyInterval());
             assertLinesMatch(
                     List.of("ignoring .*etcd.yml:11: reuse-port: .*", "ignoring ETCD_NAME: .*"), settings.warnings());
         }

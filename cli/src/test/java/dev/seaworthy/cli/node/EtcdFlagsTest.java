@@ -12,7 +12,7 @@ import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.ClientLimits;
-import dev.seaworthy.service.ServiceOptions;
+import dev.seaworthy.service.ServerSettings;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
 import java.io.IOException;
@@ -83,7 +83,7 @@ class EtcdFlagsTest {
             })
     void checksForCorruptionWarnOnlyAboutWhatANodeDoesNotDo(String flags, boolean checksInitially, int warnings) {
         NodeSettings settings = settings(flags);
-        assertEquals(checksInitially, settings.tuning().initialCorruptCheck());
+        assertEquals(checksInitially, settings.server().initialCorruptCheck);
         assertEquals(warnings, ignored(settings).size());
     }
 
@@ -102,17 +102,16 @@ class EtcdFlagsTest {
                 "c=http://127.0.0.1:7,a=http://127.0.0.1:9,b=http://127.0.0.1:8/,"
             })
     void nodeIdsFollowTheNamesInAnyOrderOfTheList(String list) {
-        ServiceOptions options = settings("--name b --initial-cluster " + list).options();
-        assertEquals(ServiceOptions.addresses("1=127.0.0.1:9,2=127.0.0.1:8,3=127.0.0.1:7"), options.peers());
-        assertEquals(HostPort.parse("127.0.0.1:8"), options.listenPeer());
-        assertEquals("b", options.name());
+        ServerSettings options = settings("--name b --initial-cluster " + list).server();
+        assertEquals(ServerSettings.addresses("1=127.0.0.1:9,2=127.0.0.1:8,3=127.0.0.1:7"), options.peers);
+        assertEquals(HostPort.parse("127.0.0.1:8"), options.listenPeer);
+        assertEquals("b", options.name);
     }
 
     @Test
     void listThatNumbersTheNodeDifferentlyThanItsDataGivesOnlyItsOwnAddress() {
         NodeSettings settings = settings("--name=b --initial-cluster=b=http://127.0.0.1:8,d=http://127.0.0.1:6");
-        assertEquals(
-                ServiceOptions.addresses("2=127.0.0.1:8"), settings.options().peers());
+        assertEquals(ServerSettings.addresses("2=127.0.0.1:8"), settings.server().peers);
         assertEquals(List.of("the other members in --initial-cluster"), ignored(settings));
     }
 
@@ -138,11 +137,11 @@ class EtcdFlagsTest {
                         Map.entry("ETCD_INITIAL_CLUSTER", "etcd-0=http://127.0.0.1:2380,etcd-1=http://127.0.0.2:2380"),
                         Map.entry("ETCD_CERT_FILE", "")),
                 "");
-        ServiceOptions options = settings.options();
-        assertEquals(data, options.data());
-        assertEquals(HostPort.parse("0.0.0.0:2380"), options.listenPeer());
-        assertEquals(Optional.of(new OpsOptions(HostPort.parse("0.0.0.0:9090"), true)), options.ops());
-        ClientEndpoints clients = options.clientEndpoints().orElseThrow();
+        ServerSettings options = settings.server();
+        assertEquals(data, options.directory);
+        assertEquals(HostPort.parse("0.0.0.0:2380"), options.listenPeer);
+        assertEquals(Optional.of(new OpsOptions(HostPort.parse("0.0.0.0:9090"), true)), options.ops);
+        ClientEndpoints clients = options.clientEndpoints;
         assertEquals(List.of(new ClientEndpoints.Listener(HostPort.parse("0.0.0.0:2379"), false)), clients.listeners());
         assertEquals(List.of("http://127.0.0.2:2379", "http://127.0.0.9:2379"), clients.advertisedUrls());
         assertEquals(Level.WARN, settings.logLevel());
@@ -162,8 +161,8 @@ class EtcdFlagsTest {
             --auth-token=jwt,ttl=10m --auth-token-ttl=60                | 10 | 60
             """)
     void stricterSettingsOfAuthenticationTakeEffect(String flags, int cost, long ttlSeconds) {
-        assertEquals(cost, settings(flags).tuning().api().bcryptCost());
-        assertEquals(ttlSeconds, settings(flags).tuning().api().authTokenTtl().toSeconds());
+        assertEquals(cost, settings(flags).server().api.bcryptCost());
+        assertEquals(ttlSeconds, settings(flags).server().api.authTokenTtl().toSeconds());
     }
 
     @Test
@@ -192,7 +191,7 @@ class EtcdFlagsTest {
                 .getMessage();
 
         assertTrue(message.contains(variable) && !message.contains("73-bytes"), message);
-        assertEquals(data, settings(variables, "--data-dir=DATA").options().data());
+        assertEquals(data, settings(variables, "--data-dir=DATA").server().directory);
     }
 
     @ParameterizedTest
@@ -210,10 +209,10 @@ class EtcdFlagsTest {
                 "-data-dir DATA --name first --debug -name=last --metrics extensive --pre-vote --enable-v2=false"
                         + " --experimental-watch-progress-notify-interval 7s --experimental-new-thing 3"
                         + " --metrics 127.0.0.1:9 --heartbeat-interval=250 --quota-backend-bytes 8589934592");
-        assertEquals("last", settings.options().name());
-        assertEquals(9, settings.options().ops().orElseThrow().listen().port());
-        assertEquals(Duration.ofMillis(1500), settings.tuning().electionTimeout());
-        assertEquals(Duration.ofSeconds(7), settings.tuning().api().watchProgressNotifyInterval());
+        assertEquals("last", settings.server().name);
+        assertEquals(9, settings.server().ops.orElseThrow().listen().port());
+        assertEquals(Duration.ofMillis(1500), settings.server().electionTimeout);
+        assertEquals(Duration.ofSeconds(7), settings.server().api.watchProgressNotifyInterval());
         assertEquals(
                 List.of(
                         "--debug",
@@ -248,16 +247,19 @@ class EtcdFlagsTest {
                         "ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL", "5s",
                         "ETCD_ELECTION_TIMEOUT", "1000"),
                 "--data-dir=DATA --election-timeout-millis=700");
-        assertEquals(2, settings.tuning().api().maxTxnOps());
-        assertEquals(Duration.ofSeconds(5), settings.tuning().api().watchProgressNotifyInterval());
-        assertEquals(Duration.ofMillis(700), settings.tuning().electionTimeout());
+        assertEquals(2, settings.server().api.maxTxnOps());
+        assertEquals(Duration.ofSeconds(5), settings.server().api.watchProgressNotifyInterval());
+        assertEquals(Duration.ofMillis(700), settings.server().electionTimeout);
         assertEquals(List.of("ETCD_ELECTION_TIMEOUT"), ignored(settings));
     }
 
     @Test
     void variablesOfAnEtcdOnTheSameMachineDoNotChangeANodeWithPeers() {
         NodeSettings settings = settings(Map.of("ETCD_DATA_DIR", "/other", "ETCD_AUTO_TLS", "true"), PEERS);
-        assertEquals(settings(Map.of(), PEERS).options(), settings.options());
+        ServerSettings without = settings(Map.of(), PEERS).server();
+        assertEquals(without.directory, settings.server().directory);
+        assertEquals(without.tls, settings.server().tls);
+        assertEquals(without.clientEndpoints, settings.server().clientEndpoints);
         assertEquals(List.of("ETCD_AUTO_TLS, ETCD_DATA_DIR"), ignored(settings));
     }
 
@@ -271,9 +273,8 @@ class EtcdFlagsTest {
     void clientsNeedCertificatesAsInEtcd(String more, ClientCertificates expected) {
         NodeSettings settings = settings("--listen-client-urls=https://127.0.0.1:1,http://127.0.0.1:2 --cert-file=FILE"
                 + " --key-file=FILE --peer-cert-file=FILE " + more);
-        assertEquals(
-                expected, settings.options().clientEndpoints().orElseThrow().certificates());
-        assertEquals(Optional.empty(), settings.options().tls());
+        assertEquals(expected, settings.server().clientEndpoints.certificates());
+        assertEquals(Optional.empty(), settings.server().tls);
         assertEquals(List.of("--peer-cert-file"), ignored(settings));
     }
 
@@ -355,14 +356,14 @@ class EtcdFlagsTest {
 
     @Test
     void limitsOfClientsFollowTheirFlags() {
-        assertEquals(ClientLimits.DEFAULT, settings(Map.of(), PEERS).tuning().clientLimits());
+        assertEquals(ClientLimits.DEFAULT, settings(Map.of(), PEERS).server().clientLimits);
         assertEquals(
                 new ClientLimits(5, 6, Integer.MAX_VALUE, 7),
                 settings(
                                 Map.of("ETCD_MAX_CONCURRENT_STREAMS", "4294967295"),
                                 PEERS + " --max-connections=5 --max-watch-streams=6 --max-watch-buffer-bytes=7")
-                        .tuning()
-                        .clientLimits());
+                        .server()
+                        .clientLimits);
         assertEquals(
                 "cannot start: max-connections must be at least 1, not 0",
                 assertThrows(BadInputException.class, () -> settings(Map.of(), PEERS + " --max-connections=0"))
@@ -381,8 +382,8 @@ class EtcdFlagsTest {
     void staleListIsAnErrorOnlyWithoutData(String list) {
         String flags = "--name=b --initial-advertise-peer-urls=http://127.0.0.1:8 --initial-cluster=" + list;
         NodeSettings restart = settings(flags);
-        assertEquals(Map.of(), restart.options().peers());
-        assertEquals(8, restart.options().listenPeer().port());
+        assertEquals(Map.of(), restart.server().peers);
+        assertEquals(8, restart.server().listenPeer.port());
         assertEquals(List.of("--initial-cluster"), ignored(restart));
         assertThrows(BadInputException.class, () -> settings(flags + " --data-dir=DATA/new"));
     }
@@ -391,8 +392,8 @@ class EtcdFlagsTest {
     void memberThatListensEverywhereRestartsWithoutItsInitialFlags() {
         String flags = "--name=b --listen-peer-urls=http://0.0.0.0:8";
         NodeSettings restart = settings(flags);
-        assertEquals(Map.of(), restart.options().peers());
-        assertEquals(HostPort.parse("0.0.0.0:8"), restart.options().listenPeer());
+        assertEquals(Map.of(), restart.server().peers);
+        assertEquals(HostPort.parse("0.0.0.0:8"), restart.server().listenPeer);
         assertEquals(List.of(), ignored(restart));
         assertThrows(BadInputException.class, () -> settings(flags + " --data-dir=DATA/new"));
     }
@@ -403,12 +404,11 @@ class EtcdFlagsTest {
         NodeSettings settings = settings("--data-dir=DATA/new --name=a --wal-dir=w --enable-v2"
                 + " --initial-cluster=a=http://localhost:8,a=http://127.0.0.2:8 --initial-advertise-peer-urls=" + urls
                 + " --listen-peer-urls=" + urls + " --listen-metrics-urls=" + urls.replace('8', '9'));
-        assertEquals(
-                ServiceOptions.addresses("1=localhost:8"), settings.options().peers());
+        assertEquals(ServerSettings.addresses("1=localhost:8"), settings.server().peers);
         assertEquals(
                 List.of(HostPort.parse("127.0.0.1:8")),
                 settings.firstStart().orElseThrow().options().port().moreAddresses());
-        assertEquals(2, settings.options().ops().orElseThrow().all().size());
+        assertEquals(2, settings.server().ops.orElseThrow().all().size());
         assertEquals(List.of("--enable-v2", "--wal-dir", "a further URL of a in --initial-cluster"), ignored(settings));
     }
 
@@ -418,8 +418,8 @@ class EtcdFlagsTest {
         NodeSettings settings = settings(
                 Map.of("SEAWORTHY_NODE_PEER_TLS_TRANSITION", "true"),
                 member + " --tls-cert=FILE --tls-key=FILE --tls-authorities=FILE");
-        assertTrue(settings.options().tls().isPresent()
-                && settings.options().peerPort().tlsOptional());
+        assertTrue(
+                settings.server().tls.isPresent() && settings.server().peerPort.tlsOptional());
         assertTrue(settings.warnings().toString().contains("can act as a member"));
     }
 
@@ -428,7 +428,7 @@ class EtcdFlagsTest {
         NodeSettings settings = settings(
                 Map.of("SEAWORTHY_NODE_METRICS", "127.0.0.1:1"),
                 "--data-dir=DATA --listen-metrics-urls=http://[::1]:2");
-        assertEquals(2, settings.options().ops().orElseThrow().listen().port());
+        assertEquals(2, settings.server().ops.orElseThrow().listen().port());
     }
 
     @Test
@@ -440,7 +440,7 @@ class EtcdFlagsTest {
                 "SEAWORTHY_NODE_DEFAULT_METRICS_PLAINTEXT",
                 "true");
         Function<String, OpsOptions> ops =
-                flags -> settings(image, flags).options().ops().orElseThrow();
+                flags -> settings(image, flags).server().ops.orElseThrow();
         OpsOptions local = new OpsOptions(health, true);
         HostPort own = HostPort.parse("127.0.0.1:1");
         HostPort everywhere = new HostPort("0.0.0.0", health.port());

@@ -124,7 +124,7 @@ class KubeadmTest {
 
     private KvServer start(List<String> arguments) throws IOException {
         NodeSettings settings = TestSettings.of(Map.of(), arguments);
-        KvServer server = KvServer.start(settings.options(), settings.tuning());
+        KvServer server = KvServer.start(settings.server());
         servers.add(server);
         return server;
     }

@@ -13,9 +13,11 @@ import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.KvServer;
-import dev.seaworthy.service.ServiceOptions;
-import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.ServerSettings;
+import dev.seaworthy.service.application.UserMachine;
+import dev.seaworthy.service.net.ClientCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,8 +135,15 @@ class OwnStateMachineTest {
     }
 
     private String appendIn(String cluster, String text) throws IOException {
-        ServiceOptions options = ServiceOptions.of(home.resolve(cluster + "/node-1/data"), peers, clients);
-        try (KvServer server = KvServer.start(options, ServiceTuning.DEFAULT, Diary::new)) {
+        ServerSettings settings = new ServerSettings();
+        settings.directory = home.resolve(cluster + "/node-1/data");
+        settings.peers = ServerSettings.addresses(peers);
+        settings.clients = ServerSettings.addresses(clients);
+        settings.listenPeer = settings.peers.get(1L);
+        settings.clientEndpoints =
+                ClientEndpoints.of(settings.clients.get(1L), Optional.empty(), ClientCertificates.REQUIRED);
+        settings.machine = new UserMachine.InMemory(new Diary());
+        try (KvServer server = KvServer.start(settings)) {
             assertEquals(endpoint, server.clientAddress().toString());
             return append(text);
         }

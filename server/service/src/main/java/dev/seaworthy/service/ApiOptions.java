@@ -8,7 +8,7 @@ import java.util.Objects;
 
 /**
  * Options of the client API. Each corresponds to the flag of etcd with the same name. Start from {@link #DEFAULT}, use
- * the {@code with...} methods, and pass the result to {@link ServiceTuning#withApi}. Immutable.
+ * the {@code with...} methods, and pass the result to {@link RaftServerBuilder#keyValueStore}. Immutable.
  *
  * @param watchProgressNotifyInterval how often an idle watch that asks for progress notifications gets one; from 100 ms
  *     to 365 days

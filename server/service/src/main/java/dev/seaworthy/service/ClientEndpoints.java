@@ -19,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param listeners the addresses on which it listens; at least one
  * @param advertisedUrls the URLs that the member list shows for it; if empty, its address in
- *     {@link ServiceOptions#clients}
+ *     {@link ServerSettings#clients}
  * @param tls the certificate for the encrypted listeners and the metrics, and the authorities of clients
  * @param certificates what the encrypted listeners ask of clients
  * @param restrictions the versions and cipher suites that they offer
@@ -59,7 +59,7 @@ public record ClientEndpoints(
     }
 
     /** The endpoints of a server with one address for clients, at which it uses its certificates for peers. */
-    static ClientEndpoints of(HostPort address, Optional<TlsFiles> tls, ClientCertificates certificates) {
+    public static ClientEndpoints of(HostPort address, Optional<TlsFiles> tls, ClientCertificates certificates) {
         List<Listener> listeners = List.of(new Listener(address, tls.isPresent()));
         return new ClientEndpoints(listeners, List.of(), tls, certificates, TlsRestrictions.NONE);
     }

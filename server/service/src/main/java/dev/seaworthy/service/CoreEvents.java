@@ -43,7 +43,7 @@ final class CoreEvents implements ServerObserver {
         meters = member.meters();
         this.watches = watches;
         addresses = member.addresses();
-        listeners = member.setup().listeners();
+        listeners = member.settings().listeners;
         measureApplication = machine.hasApplication() ? meters.application(machine.application()) : () -> {};
         view = machine.store().view();
     }

@@ -4,7 +4,6 @@ import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.service.call.ResponseLimits;
 import dev.seaworthy.service.ops.StoreQuota;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The limits of the server core in production, from the member's options, its heap and its processors. */
@@ -39,18 +38,18 @@ final class CoreLimits {
 
     private CoreLimits() {}
 
-    static ServerLimits of(Duration requestTimeout, ServiceTuning tuning) {
-        ApiOptions api = tuning.api();
+    static ServerLimits of(ServerSettings settings) {
+        ApiOptions api = settings.api;
         // A sixteenth of the heap, but enough for one request of the maximum size and a few others.
         long waitingBytes = Math.max(
                 api.maxRequestBytes() + 3L * ApiOptions.DEFAULT.maxRequestBytes(),
                 Runtime.getRuntime().maxMemory() / 16);
         long graceNanos = Math.max(
                 GRACE_NANOS_MIN,
-                GRACE_ELECTION_TIMEOUTS * tuning.effectiveElectionTimeout().toNanos());
+                GRACE_ELECTION_TIMEOUTS * settings.effectiveElectionTimeout().toNanos());
         return new ServerLimits(
                 new ServerLimits.Calls(
-                        requestTimeout.toNanos(),
+                        settings.attemptTimeout.toNanos(),
                         PAUSE_NANOS,
                         WAITING_MAX,
                         waitingBytes,

@@ -41,19 +41,16 @@ final class CoreRuntime implements AutoCloseable {
 
     /** What the runtime shares with the rest of its member. */
     record Environment(
-            ServiceOptions options,
-            ServiceTuning tuning,
+            ServerSettings settings,
             StoreIdentity identity,
             MemberAddresses addresses,
             Optional<ClientTls> tls,
             ServerThreads threads,
-            Meters meters,
-            ServerSetup setup) {}
+            Meters meters) {}
 
     /** @param application null if there is none */
     CoreRuntime(StateMachine application, Environment member) {
-        ServiceOptions options = member.options();
-        ServiceTuning tuning = member.tuning();
+        ServerSettings settings = member.settings();
         ServerThreads threads = member.threads();
         MemberAddresses addresses = member.addresses();
         long clusterId = member.identity().clusterId();
@@ -61,9 +58,9 @@ final class CoreRuntime implements AutoCloseable {
         isTyped = machine.hasApplication() && machine.application().evaluator() != null;
         StoreView empty = machine.store().view();
         WatchLimits watchLimits = WatchLimits.of(
-                tuning.api().maxRequestBytes(),
-                tuning.api().watchProgressNotifyInterval().toNanos());
-        WatchBufferMeters buffers = new WatchBufferMeters(tuning.clientLimits().maxWatchBufferBytes(), member.meters());
+                settings.api.maxRequestBytes(),
+                settings.api.watchProgressNotifyInterval().toNanos());
+        WatchBufferMeters buffers = new WatchBufferMeters(settings.clientLimits.maxWatchBufferBytes(), member.meters());
         watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, buffers, member.meters());
         events = new CoreEvents(member, machine, watches);
         Workers workers = (kind, work, done) -> threads.workers(kind).execute(() -> {
@@ -71,31 +68,31 @@ final class CoreRuntime implements AutoCloseable {
             execute(done);
         });
         evaluation = new EvaluationRuntime(member.identity().member().nodeId(), member.meters());
-        ServerLimits limits = CoreLimits.of(options.requestTimeout(), tuning);
-        ClientEndpoints endpoints = options.effectiveClientEndpoints();
+        ServerLimits limits = CoreLimits.of(settings);
+        ClientEndpoints endpoints = settings.clientEndpoints;
         core = new ServerCore(
                 new ServerOptions(
                         clusterId,
                         new SecureRandom().nextLong(),
                         limits,
-                        urls(options.peers(), options.tls().isPresent()),
-                        urls(options.clients(), endpoints.listeners().get(0).encrypted()),
-                        new ServerOptions.Advertised(options.name(), endpoints.advertisedUrls()),
+                        urls(settings.peers, settings.tls.isPresent()),
+                        urls(settings.clients, endpoints.listeners().get(0).encrypted()),
+                        new ServerOptions.Advertised(settings.name, endpoints.advertisedUrls()),
                         addresses.hasMoved(),
-                        tuning.api().autoCompaction().policy()),
+                        settings.api.autoCompaction().policy()),
                 machine,
                 new ServerPorts(
                         workers,
-                        new Passwords(tuning.api().bcryptCost()),
+                        new Passwords(settings.api.bcryptCost()),
                         MemberUrls::canonical,
                         events,
                         System::currentTimeMillis,
                         evaluation.ofMember(this::execute)),
-                DigestChecker.of(machine.digestSource(), tuning.digests()));
+                DigestChecker.of(machine.digestSource(), settings.digests()));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
         calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax(), threads::returnToCaller);
-        channel.serveJoins(new PeerJoins(calls, clusterId, options.tls().isPresent()));
+        channel.serveJoins(new PeerJoins(calls, clusterId, settings.tls.isPresent()));
     }
 
     private static SortedMap<Long, String> urls(Map<Long, HostPort> addresses, boolean encrypted) {

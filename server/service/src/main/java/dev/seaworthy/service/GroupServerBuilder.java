@@ -106,7 +106,7 @@ public final class GroupServerBuilder {
      * hosts belong to the cluster, and this list only where they are. Of any two hosts, one must list the other.
      */
     public GroupServerBuilder hosts(String addresses) {
-        return hosts(ServiceOptions.addresses(addresses));
+        return hosts(ServerSettings.addresses(addresses));
     }
 
     /** The same as a map. */
@@ -186,7 +186,7 @@ public final class GroupServerBuilder {
      * host's own is the default for {@link #clientAddress}.
      */
     public GroupServerBuilder clientAddresses(String addresses) {
-        return clientAddresses(ServiceOptions.addresses(addresses));
+        return clientAddresses(ServerSettings.addresses(addresses));
     }
 
     /** The same as a map. */

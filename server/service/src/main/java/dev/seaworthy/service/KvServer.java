@@ -3,7 +3,6 @@ package dev.seaworthy.service;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
 import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
@@ -28,23 +27,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of a replicated key-value store. It listens for the other members, and for clients, to which it offers
- * etcd's services and {@code grpc.health.v1}.
- *
- * <p>For your own state machine, use {@link RaftServer}.
+ * A member that serves etcd's API, a state machine, or both. It runs in {@code seaworthy node}, and behind each
+ * {@link RaftServer}.
  *
  * <p>An instance is running once {@link #start} returns it. Thread-safe.
  */
@@ -69,97 +64,53 @@ public final class KvServer implements AutoCloseable {
      * Opens the data directory, joins the cluster, and serves clients.
      *
      * @throws IOException if the server cannot listen or the certificates cannot be read
+     * @throws IllegalArgumentException if the heap is too small for the limits, or the state machine does not fit the
+     *     data
      * @throws IllegalStateException if gRPC fails because its modules have different versions
      * @throws dev.seaworthy.storage.StoreException if the directory cannot be opened or is damaged
      */
-    public static KvServer start(ServiceOptions options) throws IOException {
-        return start(options, ServiceTuning.DEFAULT);
+    public static KvServer start(ServerSettings settings) throws IOException {
+        return new KvServer(settings, _ -> {});
     }
 
-    /**
-     * Like {@link #start(ServiceOptions)}, with tuning.
-     *
-     * @throws IllegalArgumentException if the heap is too small for the limits in {@link ServiceTuning#api}
-     */
-    public static KvServer start(ServiceOptions options, ServiceTuning tuning) throws IOException {
-        return new KvServer(options, tuning, (StateMachine) null);
-    }
-
-    /**
-     * Like {@link #start(ServiceOptions, ServiceTuning)}, with your own state machine beside the store, which clients
-     * reach through {@link dev.seaworthy.client.StateMachineClient}. All members must have it.
-     *
-     * @param application called once, for a new, empty state machine. For a backup, its view is written twice
-     * @throws IllegalArgumentException if the state machine says that it is not empty, or cannot restore the snapshot
-     */
-    public static KvServer start(
-            ServiceOptions options, ServiceTuning tuning, Supplier<? extends StateMachine> application)
-            throws IOException {
-        return new KvServer(options, tuning, Objects.requireNonNull(application.get(), "the state machine"));
-    }
-
-    /**
-     * Like {@link #start(ServiceOptions, ServiceTuning, Supplier)}, with a state machine that keeps its state on disk.
-     *
-     * @throws IllegalArgumentException if its database cannot be opened, or does not fit the log
-     */
-    public static KvServer startDurable(
-            ServiceOptions options, ServiceTuning tuning, DurableStateMachine.Factory factory) throws IOException {
-        UserMachine machine = new UserMachine.Durable(Objects.requireNonNull(factory, "factory"));
-        return new KvServer(options, tuning, ServerSetup.ofStore(machine));
-    }
-
-    /** @param application null if there is none */
-    KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application) throws IOException {
-        this(
-                options,
-                tuning,
-                ServerSetup.ofStore(
-                        application == null ? new UserMachine.None() : new UserMachine.InMemory(application)));
-    }
-
-    KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup) throws IOException {
-        this(options, tuning, setup, calls -> {});
-    }
-
-    KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup, BeforeClients beforeClients)
-            throws IOException {
-        tuning.api().requireHeap(Runtime.getRuntime().maxMemory());
-        StoreIdentity identity = DataDirectory.identityOf(options.data());
+    KvServer(ServerSettings wanted, BeforeClients beforeClients) throws IOException {
+        ServerSettings settings = wanted.copy();
+        settings.api.requireHeap(Runtime.getRuntime().maxMemory());
+        StoreIdentity identity = DataDirectory.identityOf(settings.directory);
         long self = identity.member().nodeId();
         threads = new ServerThreads(self);
-        MemberAddresses addresses = new MemberAddresses(self, options, tuning, threads.files());
+        MemberAddresses addresses = new MemberAddresses(self, settings, threads.files());
         health = new HealthTracker(addresses::onConfiguration);
         Meters meters = new Meters();
         resources.add(threads::shutdown);
         try {
-            Optional<ClientTls> tls = options.effectiveClientEndpoints().loadTls(self, threads, meters);
+            Optional<ClientTls> tls = settings.clientEndpoints.loadTls(self, threads, meters);
             CoreRuntime.Environment member =
-                    new CoreRuntime.Environment(options, tuning, identity, addresses, tls, threads, meters, setup);
+                    new CoreRuntime.Environment(settings, identity, addresses, tls, threads, meters);
             RaftNodeBuilder builder = RaftNode.builder();
-            StateMachine application = openApplication(options.data(), member, builder);
+            StateMachine application = openApplication(settings.directory, member, builder);
             core = new CoreRuntime(application, member);
             resources.add(core::close);
             builder.shareSpaceBudget(core.evaluation::useBudget);
             MonitoredMember monitored =
-                    new MonitoredMember(self, options.version(), options.data(), core.events()::view, meters);
+                    new MonitoredMember(self, settings.version, settings.directory, core.events()::view, meters);
             ops = monitored.pages(GrpcServices.ETCD_VERSION);
             resources.add(ops::close);
-            if (options.ops().isPresent()) {
-                ops.listen(options.ops().get(), tls.map(ClientTls::http), options.plaintextAnywhere(), meters);
+            if (settings.ops.isPresent()) {
+                ops.listen(settings.ops.get(), tls.map(ClientTls::http), settings.plaintextAnywhere, meters);
             }
             node = node(member, builder);
             resources.add(node::stopNow);
 
             resources.add(listeners::shutdownNow);
-            watchLoop(Math.max(tuning.limits().electionTimeoutMaxNanos(), TimeUnit.SECONDS.toNanos(1)));
+            watchLoop(Math.max(settings.limits().electionTimeoutMaxNanos(), TimeUnit.SECONDS.toNanos(1)));
             beforeClients.run(core.calls());
             MemberServices services = new MemberServices(member, core, health);
-            if (setup.has(ServerSetup.Feature.IN_PROCESS)) {
+            if (settings.listeners.isPresent()) {
                 inProcessChannel = services.serveInProcess(listeners);
                 resources.add(inProcessChannel::shutdownNow);
             }
-            if (setup.has(ServerSetup.Feature.CLIENT_PORT)) {
+            if (settings.listensForClients) {
                 services.listen(
                         listeners, ops, core.isTyped() ? startGateway(member, services) : ServiceGateway.Backend.NONE);
             }
@@ -183,14 +134,14 @@ public final class KvServer implements AutoCloseable {
         removal = core.events()
                 .removal()
                 .thenRunAsync(
-                        () -> dismissClients(options.requestTimeout()),
+                        () -> dismissClients(settings.attemptTimeout),
                         work -> new Thread(work, "seaworthy-removed-" + self).start());
     }
 
     private ServiceGateway.Backend startGateway(CoreRuntime.Environment member, MemberServices services)
             throws IOException {
-        GatewayClient client = new GatewayClient(
-                nodeId(), services.serveInProcess(listeners), member.setup().callTimeout());
+        GatewayClient client =
+                new GatewayClient(nodeId(), services.serveInProcess(listeners), member.settings().requestTimeout);
         resources.add(client::close);
         return client.backend();
     }
@@ -216,7 +167,7 @@ public final class KvServer implements AutoCloseable {
 
     /** Returns the user's state machine, or null if there is none. */
     private StateMachine openApplication(Path data, CoreRuntime.Environment member, RaftNodeBuilder builder) {
-        UserMachine machine = member.setup().machine();
+        UserMachine machine = member.settings().machine;
         if (machine instanceof UserMachine.Durable durable) {
             DurableRuntime runtime = new DurableRuntime(
                     member.identity().member().nodeId(),
@@ -241,40 +192,39 @@ public final class KvServer implements AutoCloseable {
     }
 
     private RaftNode node(CoreRuntime.Environment member, RaftNodeBuilder builder) throws IOException {
-        ServiceOptions options = member.options();
-        ServiceTuning tuning = member.tuning();
+        ServerSettings settings = member.settings();
         StoreIdentity identity = member.identity();
         Meters meters = member.meters();
         core.runOn(builder)
                 .identity(identity.clusterId(), identity.member())
-                .directory(options.data())
+                .directory(settings.directory)
                 .observer(meters.replica())
                 .applyObserver(meters.applies())
                 .peerObserver(meters.peers())
                 .syncObserver(health.observing(meters.log(), threads.clients().next()))
-                .listen(options.listenPeer())
-                .peerPort(options.peerPort())
-                .advertised(options.peers().get(identity.member().nodeId()))
+                .listen(settings.listenPeer)
+                .peerPort(settings.peerPort)
+                .advertised(settings.peers.get(identity.member().nodeId()))
                 .addresses(member.addresses().peerAddresses())
-                .limits(tuning.limits())
-                .electionPriority(tuning.electionPriority())
+                .limits(settings.limits())
+                .electionPriority(settings.electionPriority)
                 .listener(health)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
                 .callbacks(threads.clients().next())
                 // Notifies the replica after everything that has arrived from clients has been read.
                 .announcer(work -> threads.currentClientThread().execute(work));
-        if (!tuning.snapshotsByCost()) {
-            builder.snapshotEntries(tuning.snapshotEntries());
-        } else if (member.setup().machine() instanceof UserMachine.Durable) {
-            builder.limits(tuning.limits().withTrailingEntries(DurableLogLength.FULL.entries()))
+        if (settings.snapshotEntries.isPresent()) {
+            builder.snapshotEntries(settings.snapshotEntries.getAsInt());
+        } else if (member.settings().machine instanceof UserMachine.Durable) {
+            builder.limits(settings.limits().withTrailingEntries(DurableLogLength.FULL.entries()))
                     .trailingBytesMax(DurableLogLength.FULL.bytes());
         }
-        if (options.tls().isPresent()) {
-            builder.tls(options.tls().get());
-        } else if (options.plaintextAnywhere()) {
+        if (settings.tls.isPresent()) {
+            builder.tls(settings.tls.get());
+        } else if (settings.plaintextAnywhere) {
             builder.plaintextOnAnyNetwork();
         }
-        member.setup().node().accept(builder);
+        member.settings().node.accept(builder);
         return builder.start();
     }
 

@@ -32,8 +32,7 @@ final class MemberAddresses {
     private static final long SAVE_SECONDS = 10;
 
     private final long self;
-    private final ServiceOptions options;
-    private final ServiceTuning tuning;
+    private final ServerSettings settings;
     private final Executor disk;
     private final AddressFile file;
     private final TreeMap<Long, HostPort> before;
@@ -47,15 +46,14 @@ final class MemberAddresses {
     private BiConsumer<Map<Long, HostPort>, Map<Long, HostPort>> addressListener;
 
     /** @param disk writes the address file, so that a slow disk does not hold up the replica */
-    MemberAddresses(long self, ServiceOptions options, ServiceTuning tuning, Executor disk) {
+    MemberAddresses(long self, ServerSettings settings, Executor disk) {
         this.self = self;
         this.disk = disk;
-        this.options = options;
-        this.tuning = tuning;
-        file = new AddressFile(options.data());
+        this.settings = settings;
+        file = new AddressFile(settings.directory);
         before = file.read();
-        abandoned = file.abandoned(self, options.peers());
-        announced = before.getOrDefault(self, options.peers().get(self));
+        abandoned = file.abandoned(self, settings.peers);
+        announced = before.getOrDefault(self, settings.peers.get(self));
         peerAddresses().forEach((node, address) -> {
             HostPort configured = fallbackAddresses().get(node);
             if (configured != null && !configured.equals(address)) {
@@ -90,7 +88,7 @@ final class MemberAddresses {
 
     /** The cluster has taken the address in the configuration file. A record that says so could be an old one. */
     synchronized void announced() {
-        announced = options.peers().get(self);
+        announced = settings.peers.get(self);
         notifyListener();
     }
 
@@ -129,7 +127,7 @@ final class MemberAddresses {
      */
     synchronized Map<Long, HostPort> peerAddresses() {
         TreeMap<Long, HostPort> called = listenAddresses();
-        called.putAll(tuning.peerRoutes());
+        called.putAll(settings.peerRoutes);
         called.remove(self);
         return called;
     }
@@ -137,25 +135,25 @@ final class MemberAddresses {
     /** Where to look for other members that do not answer. There is no other place for those that have a route. */
     synchronized Map<Long, HostPort> fallbackAddresses() {
         TreeMap<Long, HostPort> elsewhere = listenAddresses();
-        elsewhere.replaceAll((node, address) -> options.peers().getOrDefault(node, address));
-        elsewhere.keySet().removeAll(tuning.peerRoutes().keySet());
+        elsewhere.replaceAll((node, address) -> settings.peers.getOrDefault(node, address));
+        elsewhere.keySet().removeAll(settings.peerRoutes.keySet());
         return elsewhere;
     }
 
     /** Whether the configuration file gives this node an address that the other members do not know yet. */
     synchronized boolean hasMoved() {
-        HostPort configured = options.peers().get(self);
+        HostPort configured = settings.peers.get(self);
         return configured != null && !configured.equals(announced);
     }
 
     /** The URL of the address that the configuration file gives this node. */
     List<String> configuredUrls() {
-        return urls(options.peers().get(self));
+        return urls(settings.peers.get(self));
     }
 
     /** The addresses on which the other members listen for members. */
     private TreeMap<Long, HostPort> listenAddresses() {
-        TreeMap<Long, HostPort> known = new TreeMap<>(options.peers());
+        TreeMap<Long, HostPort> known = new TreeMap<>(settings.peers);
         recorded().forEach((node, address) -> {
             if (!address.equals(abandoned.get(node))) {
                 known.put(node, address);
@@ -190,8 +188,6 @@ final class MemberAddresses {
     }
 
     private List<String> urls(HostPort address) {
-        return address == null
-                ? List.of()
-                : List.of(MemberUrls.of(address, options.tls().isPresent()));
+        return address == null ? List.of() : List.of(MemberUrls.of(address, settings.tls.isPresent()));
     }
 }

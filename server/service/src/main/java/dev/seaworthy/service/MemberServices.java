@@ -53,23 +53,21 @@ final class MemberServices {
     private final List<ServerInterceptor> interceptors;
 
     MemberServices(CoreRuntime.Environment member, CoreRuntime core, HealthTracker health) {
-        ServiceOptions options = member.options();
-        ServiceTuning tuning = member.tuning();
+        ServerSettings settings = member.settings();
         this.member = member;
         ServerThreads threads = member.threads();
         long clusterId = member.identity().clusterId();
         Headers headers = new Headers(clusterId, member.identity().member().nodeId(), health::term);
-        ApiOptions api = tuning.api();
+        ApiOptions api = settings.api;
         UnaryCalls unary = new UnaryCalls(headers, threads.queries());
         services = new ArrayList<>(new GrpcServices(unary, core.events()::view, api.maxRequestBytes(), api.maxTxnOps())
-                .create(options.data(), options.version(), threads.files()));
-        WatchStreamLimit watchStreams =
-                new WatchStreamLimit(tuning.clientLimits().maxWatchStreams(), member.meters());
+                .create(settings.directory, settings.version, threads.files()));
+        WatchStreamLimit watchStreams = new WatchStreamLimit(settings.clientLimits.maxWatchStreams(), member.meters());
         services.add(new WatchService(core.watches(), watchStreams, headers, threads::currentClientThread));
         services.add(health.healthService());
-        disabled = member.setup().has(ServerSetup.Feature.STORE) ? Set.of() : STORE_SERVICES;
+        disabled = settings.servesStore ? Set.of() : STORE_SERVICES;
         services.removeIf(service -> disabled.contains(descriptorOf(service).getName()));
-        ClientCertificates certificates = options.effectiveClientEndpoints().certificates();
+        ClientCertificates certificates = settings.clientEndpoints.certificates();
         calls = new CallInterceptor(core.calls(), certificates != ClientCertificates.REQUIRED_WITHOUT_USER);
         List<ServiceDescriptor> descriptors =
                 services.stream().map(MemberServices::descriptorOf).toList();
@@ -90,30 +88,27 @@ final class MemberServices {
 
     /** Starts a server at each address for clients. */
     void listen(ClientListeners listeners, PageProvider pages, ServiceGateway.Backend typed) throws IOException {
-        ServiceOptions options = member.options();
-        ServiceTuning tuning = member.tuning();
+        ServerSettings settings = member.settings();
         HttpGateway http = new HttpGateway(
                 pages,
                 services.stream()
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
                         .toList(),
                 List.of(calls),
-                MessageLimits.forRequests(
-                        tuning.api().maxRequestBytes(), tuning.api().maxTxnOps()),
+                MessageLimits.forRequests(settings.api.maxRequestBytes(), settings.api.maxTxnOps()),
                 typed);
-        ConnectionLimit limit = ConnectionLimit.of(tuning.clientLimits().maxConnections(), member.meters());
+        ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), member.meters());
         ServerStreamTracer.Factory traffic = member.meters().clientTraffic();
         MalformedRequestHandler unreadable = new MalformedRequestHandler();
-        for (ClientEndpoints.Listener listener :
-                options.effectiveClientEndpoints().listeners()) {
+        for (ClientEndpoints.Listener listener : settings.clientEndpoints.listeners()) {
             NettyServerBuilder builder = GrpcEndpoints.listen(
                             listener.address(),
                             listener.encrypted() ? member.tls() : Optional.empty(),
-                            options.plaintextAnywhere(),
+                            settings.plaintextAnywhere,
                             member.threads().clients(),
                             limit,
                             http)
-                    .maxConcurrentCallsPerConnection(tuning.clientLimits().callsPerConnection())
+                    .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
                     .addTransportFilter(calls)
                     .addStreamTracerFactory(traffic)
                     .fallbackHandlerRegistry(new UnimplementedMethods(disabled));

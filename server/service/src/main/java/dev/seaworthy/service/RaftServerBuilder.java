@@ -22,6 +22,7 @@ import dev.seaworthy.service.application.UsedMachines;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.MemberBootstrap;
 import dev.seaworthy.service.backup.RestorePlan;
+import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LogMigration;
@@ -34,12 +35,11 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -50,21 +50,19 @@ import java.util.function.Consumer;
 public final class RaftServerBuilder {
     private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
     private final List<ClusterListener> clusterListeners = new ArrayList<>();
-    private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
     final ServerSettings settings = new ServerSettings();
-    private UserMachine machine = new UserMachine.None();
     private HostPort clientAddress = HostPort.anyLoopback();
     private boolean clientsWithoutCertificate;
-    private Optional<OpsOptions> metrics = Optional.empty();
     private LogStoreKind logStore = LogStoreKind.LEVELDB;
     private Optional<LogStoreProvider> customLogStore = Optional.empty();
     private Optional<PeerTransport> transport = Optional.empty();
-    private ServiceTuning tuning = ServiceTuning.DEFAULT;
-    private int electionPriority;
     private Optional<ClockBound> leaseClock = Optional.empty();
     private Consumer<NodeHalt> haltListener = halt -> {};
 
-    RaftServerBuilder() {}
+    RaftServerBuilder() {
+        settings.listensForClients = false;
+        settings.servesStore = false;
+    }
 
     /** The member's data directory. If it is empty or missing, {@link #start} creates the data. */
     public RaftServerBuilder directory(Path path) {
@@ -85,7 +83,7 @@ public final class RaftServerBuilder {
      * in the log, whatever this list says.
      */
     public RaftServerBuilder members(String addresses) {
-        return members(ServiceOptions.addresses(addresses));
+        return members(ServerSettings.addresses(addresses));
     }
 
     /** The same as a map. */
@@ -108,17 +106,19 @@ public final class RaftServerBuilder {
      * start needs a new, empty object, which is rebuilt from snapshot and log.
      */
     public RaftServerBuilder stateMachine(StateMachine empty) {
-        require(!(machine instanceof UserMachine.Durable), "call either stateMachine or durableStateMachine, not both");
-        machine = new UserMachine.InMemory(Objects.requireNonNull(empty, "empty"));
+        require(
+                !(settings.machine instanceof UserMachine.Durable),
+                "call either stateMachine or durableStateMachine, not both");
+        settings.machine = new UserMachine.InMemory(Objects.requireNonNull(empty, "empty"));
         return this;
     }
 
     /** A state machine whose state is in a database, inside the data directory. The server opens and closes it. */
     public RaftServerBuilder durableStateMachine(DurableStateMachine.Factory factory) {
         require(
-                !(machine instanceof UserMachine.InMemory),
+                !(settings.machine instanceof UserMachine.InMemory),
                 "call either stateMachine or durableStateMachine, not both");
-        machine = new UserMachine.Durable(Objects.requireNonNull(factory, "factory"));
+        settings.machine = new UserMachine.Durable(Objects.requireNonNull(factory, "factory"));
         return this;
     }
 
@@ -128,7 +128,7 @@ public final class RaftServerBuilder {
      */
     public RaftServerBuilder clientAddress(String address) {
         clientAddress = HostPort.parse(address);
-        features.add(ServerSetup.Feature.CLIENT_PORT);
+        settings.listensForClients = true;
         return this;
     }
 
@@ -171,7 +171,7 @@ public final class RaftServerBuilder {
      * {@link RaftServer#metrics}.
      */
     public RaftServerBuilder metricsAddress(String address) {
-        metrics = Optional.of(new OpsOptions(HostPort.parse(address), false));
+        settings.ops = Optional.of(new OpsOptions(HostPort.parse(address), false));
         return this;
     }
 
@@ -205,7 +205,8 @@ public final class RaftServerBuilder {
      * the same on all members.
      */
     public RaftServerBuilder electionTimeout(Duration timeout) {
-        tuning = new ServiceTuning(Map.of(), tuning.snapshotEntries(), timeout, tuning.snapshotsByCost(), tuning.api());
+        settings.electionTimeout = timeout;
+        settings.checkRanges();
         return this;
     }
 
@@ -215,10 +216,8 @@ public final class RaftServerBuilder {
      * 0, the default, to {@link CoreOptions#PRIORITY_MAX}.
      */
     public RaftServerBuilder electionPriority(int priority) {
-        require(
-                priority >= 0 && priority <= CoreOptions.PRIORITY_MAX,
-                "an election priority is from 0 to " + CoreOptions.PRIORITY_MAX + ", not " + priority);
-        electionPriority = priority;
+        settings.electionPriority = priority;
+        settings.checkRanges();
         return this;
     }
 
@@ -237,7 +236,8 @@ public final class RaftServerBuilder {
      * applied. By default, the distance depends on the sizes of the state and the log.
      */
     public RaftServerBuilder snapshotEntries(int entries) {
-        tuning = new ServiceTuning(Map.of(), entries, tuning.electionTimeout(), false, tuning.api());
+        settings.snapshotEntries = OptionalInt.of(entries);
+        settings.checkRanges();
         return this;
     }
 
@@ -296,8 +296,8 @@ public final class RaftServerBuilder {
      * Start from {@link ApiOptions#DEFAULT}.
      */
     public RaftServerBuilder keyValueStore(ApiOptions options) {
-        tuning = tuning.withApi(options);
-        features.add(ServerSetup.Feature.STORE);
+        settings.api = Objects.requireNonNull(options, "options");
+        settings.servesStore = true;
         return this;
     }
 
@@ -316,7 +316,7 @@ public final class RaftServerBuilder {
      */
     public RaftServer start() throws IOException {
         validate();
-        if (machine instanceof UserMachine.InMemory inMemory) {
+        if (settings.machine instanceof UserMachine.InMemory inMemory) {
             UsedMachines.claim(inMemory.machine(), "call stateMachine with a new object for every start");
         }
         if (FormationDirectory.isUnformed(settings.directory)) {
@@ -326,16 +326,18 @@ public final class RaftServerBuilder {
 
         MemberListeners listeners = new MemberListeners(settings.nodeId);
         try {
-            ServerSetup setup = new ServerSetup(
-                    machine, Set.copyOf(features), Optional.of(listeners), this::configure, settings.requestTimeout);
-            ServiceTuning tuned = tuning.withApi(settings.withRequestLimit(tuning.api()))
-                    .withDivergencePolicy(settings.divergencePolicy)
-                    .withClientLimits(settings.clientLimits);
+            ServerSettings complete = settings.copy();
+            complete.listeners = Optional.of(listeners);
+            complete.node = this::configure;
+            complete.api = settings.withRequestLimit(settings.api);
+            complete.listenPeer = settings.bound(settings.peerAddress());
+            complete.clients = clientAddress.port() == 0 ? Map.of() : Map.of(settings.nodeId, clientAddress);
+            complete.clientEndpoints = ClientEndpoints.of(
+                    settings.bound(clientAddress),
+                    settings.tls,
+                    clientsWithoutCertificate ? ClientCertificates.OPTIONAL : ClientCertificates.REQUIRED);
             RaftServer server = new RaftServer(
-                    new KvServer(options(), tuned, setup),
-                    listeners,
-                    settings.requestTimeout,
-                    settings.tls.isPresent());
+                    KvServer.start(complete), listeners, settings.requestTimeout, settings.tls.isPresent());
             leadershipListeners.forEach(server::addLeadershipListener);
             clusterListeners.forEach(server::addClusterListener);
             server.closeOnHalt(haltListener);
@@ -347,7 +349,6 @@ public final class RaftServerBuilder {
     }
 
     private void configure(RaftNodeBuilder node) {
-        node.electionPriority(electionPriority);
         leaseClock.ifPresent(node::leaseClock);
         customLogStore.ifPresent(node::logStore);
         transport.ifPresent(node::peerTransport);
@@ -363,12 +364,10 @@ public final class RaftServerBuilder {
                 "node " + settings.nodeId + " is not among the members " + settings.peers.keySet()
                         + ": correct nodeId(id), or add its address to members(list)");
         require(
-                !(machine instanceof UserMachine.None) || features.contains(ServerSetup.Feature.STORE),
+                !(settings.machine instanceof UserMachine.None) || settings.servesStore,
                 "a server needs a state machine: call stateMachine, durableStateMachine or keyValueStore");
-        require(
-                features.contains(ServerSetup.Feature.CLIENT_PORT) || !features.contains(ServerSetup.Feature.STORE),
-                "keyValueStore needs a port: call clientAddress");
-        settings.withRequestLimit(tuning.api()).requireHeap(Runtime.getRuntime().maxMemory());
+        require(settings.listensForClients || !settings.servesStore, "keyValueStore needs a port: call clientAddress");
+        settings.withRequestLimit(settings.api).requireHeap(Runtime.getRuntime().maxMemory());
         settings.requireOwnPort(clientAddress, "members");
         require(
                 settings.tls.isPresent() || !clientsWithoutCertificate,
@@ -386,7 +385,7 @@ public final class RaftServerBuilder {
         HostPort own = settings.peerAddress();
         try {
             new MemberBootstrap(settings.formation(""), own, settings.joinOnly, logStore, customLogStore)
-                    .run(machine, (data, users) -> {})
+                    .run(settings.machine, (data, users) -> {})
                     .ifPresent(refusal -> {
                         throw new IllegalStateException(refusal.situation() + ". " + explain(refusal.reason(), own));
                     });
@@ -406,21 +405,5 @@ public final class RaftServerBuilder {
             case NOT_CERTIFIED ->
                 "Its certificate needs URI:seaworthy:node:ID, with the id that addMember has returned";
         };
-    }
-
-    private ServiceOptions options() {
-        Map<Long, HostPort> advertised = clientAddress.port() == 0 ? Map.of() : Map.of(settings.nodeId, clientAddress);
-        return new ServiceOptions(
-                settings.directory,
-                settings.bound(settings.peerAddress()),
-                settings.bound(clientAddress),
-                settings.peers,
-                advertised,
-                settings.tls,
-                settings.plaintextAnywhere,
-                ServiceOptions.REQUEST_TIMEOUT,
-                "embedded",
-                metrics,
-                clientsWithoutCertificate);
     }
 }

@@ -9,7 +9,6 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
-import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.call.CoreCalls;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -68,8 +67,8 @@ public record RootUser(String origin, Supplier<String> password) {
     }
 
     /** Starts a server as {@link KvServer#start} does. A founder blocks until authentication is enabled. */
-    public KvServer start(ServiceOptions options, ServiceTuning tuning, UserMachine machine) throws IOException {
-        return new KvServer(options, tuning, ServerSetup.ofStore(machine), calls -> prepare(calls, options.data()));
+    public KvServer start(ServerSettings settings) throws IOException {
+        return new KvServer(settings, calls -> prepare(calls, settings.directory));
     }
 
     private void prepare(CoreCalls calls, Path data) throws IOException {

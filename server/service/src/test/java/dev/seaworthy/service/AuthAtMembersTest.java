@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -169,7 +170,7 @@ class AuthAtMembersTest {
 
     /** With a long election timeout, so that it does not come to lead on a busy machine. */
     private void restartFollowerToGetStuck() throws Exception {
-        ServiceTuning tuning = new ServiceTuning(Map.of(), ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1));
+        Consumer<ServerSettings> tuning = it -> it.electionTimeout = Duration.ofMinutes(1);
         servers.stop(follower);
         servers.start(
                 follower,

@@ -37,7 +37,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -132,17 +131,7 @@ class BackupTest {
     }
 
     private static void serves(Path data) throws IOException, InterruptedException {
-        ServiceOptions options = new ServiceOptions(
-                data,
-                ANYWHERE,
-                ANYWHERE,
-                Map.of(),
-                Map.of(),
-                Optional.empty(),
-                false,
-                Duration.ofSeconds(20),
-                "test",
-                Optional.empty());
+        ServerSettings options = Servers.alone(data);
         try (KvServer server = KvServer.start(options)) {
             ManagedChannel channel = GrpcEndpoints.connect(server.clientAddress(), Optional.empty());
             KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS);

@@ -47,7 +47,7 @@ class ClientLimitsTest {
 
     private Servers start(ClientLimits limits) throws IOException {
         Servers servers = new Servers(home, 1, Duration.ofSeconds(20), Optional.empty(), false, null, 0);
-        servers.start(1, ServiceTuning.DEFAULT.withClientLimits(limits), null);
+        servers.start(1, it -> it.clientLimits = limits, null);
         return servers;
     }
 

@@ -212,7 +212,7 @@ class FailureTest {
     @Test
     void plaintextStaysOnTheLoopbackInterface() throws Exception {
         servers.stop(3);
-        ServiceOptions everywhere = servers.options(3, Optional.empty(), new HostPort("0.0.0.0", 0), false);
+        ServerSettings everywhere = servers.options(3, Optional.empty(), new HostPort("0.0.0.0", 0), false);
         IOException refusal = assertThrows(IOException.class, () -> KvServer.start(everywhere));
         assertTrue(refusal.getMessage().contains("plaintext"), refusal::getMessage);
         KvServer.start(servers.options(3, Optional.empty(), new HostPort("0.0.0.0", 0), true))

@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -115,17 +114,7 @@ class FewFilesTest {
             Member self = new Member(1, 11);
             RaftNode.format(data, 77, self, Configuration.ofVoters(List.of(self)));
             HostPort any = HostPort.anyLoopback();
-            KvServer server = KvServer.start(new ServiceOptions(
-                    data,
-                    any,
-                    any,
-                    Map.of(1L, any),
-                    Map.of(1L, any),
-                    Optional.empty(),
-                    false,
-                    ServiceOptions.REQUEST_TIMEOUT,
-                    "test",
-                    Optional.empty()));
+            KvServer server = KvServer.start(Servers.alone(data));
             System.out.println(server.clientAddress());
             throw new AssertionError(server.awaitHalt());
         }

@@ -11,7 +11,6 @@ import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,7 +76,7 @@ class ForwardedWritesTest {
             long follower = 3 - leader;
             servers.stop(follower);
             // It never comes to lead.
-            servers.start(follower, new ServiceTuning(Map.of(), 100_000, Duration.ofMinutes(1)), null);
+            servers.start(follower, it -> it.electionTimeout = Duration.ofMinutes(1), null);
             for (List<String> write : WRITES) {
                 assertEquals(
                         write.size() > 2 ? write.get(2) : AnyMethod.OK,

@@ -83,7 +83,7 @@ class GrpcEndpointsTest {
         ofNodeTwo = authority.certificate("two", HERE + ",uri:seaworthy:node:2", "-1H");
         elsewhere = authority.certificate("elsewhere", "dns:elsewhere.example", "-1H");
         theirs = new Certificates(home.resolve("theirs")).certificate("theirs", HERE, "-1H");
-        servers = new Servers(home, 3, ServiceOptions.REQUEST_TIMEOUT, Optional.of(ours));
+        servers = new Servers(home, 3, Servers.DEFAULT_TIMEOUT, Optional.of(ours));
         servers.awaitLeader();
     }
 
@@ -153,7 +153,7 @@ class GrpcEndpointsTest {
     @Test
     void aClientDoesNotTalkToAServerOfAnotherNameOrAuthority(@TempDir Path other) throws Exception {
         assertStaysOutside(with(TlsFiles.of(ours.certificate(), ours.key(), theirs.authorities())));
-        try (Servers named = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(elsewhere))) {
+        try (Servers named = new Servers(other, 1, Servers.DEFAULT_TIMEOUT, Optional.of(elsewhere))) {
             assertStaysOutside(GrpcEndpoints.connect(named.address(1), Optional.of(ours)));
         }
     }
@@ -161,7 +161,7 @@ class GrpcEndpointsTest {
     @Test
     void aCommonNameIsNotTheNameOfAHost(@TempDir Path other) throws Exception {
         TlsFiles common = new Certificates(home.resolve("common")).certificate("localhost", "", "-1H");
-        try (Servers named = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(common))) {
+        try (Servers named = new Servers(other, 1, Servers.DEFAULT_TIMEOUT, Optional.of(common))) {
             HostPort address = new HostPort("localhost", named.address(1).port());
             assertStaysOutside(GrpcEndpoints.connect(address, Optional.of(common)));
         }
@@ -237,23 +237,11 @@ class GrpcEndpointsTest {
 
     @Test
     void expiryMetricFollowsThePeerCertificateIfThatExpiresFirst(@TempDir Path other) throws Exception {
-        try (Servers one = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(ours), false, null, 0)) {
-            ServiceOptions usual = one.options(1, Optional.of(ours), HostPort.anyLoopback(), false);
-            ServiceOptions separate = new ServiceOptions(
-                    usual.data(),
-                    usual.listenPeer(),
-                    usual.listenClient(),
-                    usual.peers(),
-                    usual.clients(),
-                    Optional.of(expired),
-                    false,
-                    usual.requestTimeout(),
-                    usual.version(),
-                    Optional.empty(),
-                    false,
-                    "",
-                    Optional.of(usual.effectiveClientEndpoints()));
-            try (KvServer server = KvServer.start(separate)) {
+        try (Servers one = new Servers(other, 1, Servers.DEFAULT_TIMEOUT, Optional.of(ours), false, null, 0)) {
+            ServerSettings usual = one.options(1, Optional.of(ours), HostPort.anyLoopback(), false);
+            usual.tls = Optional.of(expired);
+            usual.ops = Optional.empty();
+            try (KvServer server = KvServer.start(usual)) {
                 assertEquals(
                         (double) expiryOf(expired),
                         Servers.metric(server, "seaworthy_certificate_expiry_timestamp_seconds"));
@@ -344,7 +332,7 @@ class GrpcEndpointsTest {
     @Test
     void changedCertificatesApplyToNewConnectionsWhileOldOnesStayOpen(@TempDir Path other) throws Exception {
         TlsFiles here = copied(ours, other.resolve("files"));
-        try (Servers one = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(here))) {
+        try (Servers one = new Servers(other, 1, Servers.DEFAULT_TIMEOUT, Optional.of(here))) {
             ManagedChannel before = GrpcEndpoints.connect(one.address(1), Optional.of(ours));
             KVGrpc.KVBlockingStub stub = KVGrpc.newBlockingStub(before);
             assertTrue(stub.withDeadlineAfter(20, TimeUnit.SECONDS).put(PUT).hasHeader());
@@ -367,7 +355,7 @@ class GrpcEndpointsTest {
     void invalidCertificateFilesChangeNothingAndAreLogged(@TempDir Path other) throws Exception {
         TlsFiles here = copied(ours, other.resolve("files"));
         try (LogCapture said = new LogCapture(ReloadedTls.class);
-                Servers one = new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(here))) {
+                Servers one = new Servers(other, 1, Servers.DEFAULT_TIMEOUT, Optional.of(here))) {
             one.awaitLeader();
             Files.writeString(here.authorities(), "nothing\n");
             said.await("found no certificates");
@@ -390,8 +378,7 @@ class GrpcEndpointsTest {
     void memberDoesNotStartWithAKeyThatDoesNotMatchItsCertificate(@TempDir Path other) throws Exception {
         TlsFiles mixed = TlsFiles.of(ours.certificate(), theirs.key(), ours.authorities());
         IOException refusal = assertThrows(
-                IOException.class,
-                () -> new Servers(other, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(mixed)).close());
+                IOException.class, () -> new Servers(other, 1, Servers.DEFAULT_TIMEOUT, Optional.of(mixed)).close());
         assertTrue(refusal.getMessage().contains("the key is not the one of the certificate"), refusal::getMessage);
     }
 

@@ -38,7 +38,7 @@ class KvServerTest {
 
     @Test
     void interruptedThreadStillWaitsForShutdown(@TempDir Path home) throws Exception {
-        try (Servers servers = new Servers(home, 1, ServiceOptions.REQUEST_TIMEOUT)) {
+        try (Servers servers = new Servers(home, 1, Servers.DEFAULT_TIMEOUT)) {
             Thread.currentThread().interrupt();
             servers.stop(1);
             assertTrue(Thread.interrupted());

@@ -9,7 +9,6 @@ import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,11 +83,10 @@ class LeaderRequirementTest {
 
     @Test
     void streamsOutlastThreeOfTheConfiguredElectionTimeouts() {
-        ServiceTuning slow = new ServiceTuning(Map.of(), 1, Duration.ofMillis(1_100));
+        ServerSettings slow = new ServerSettings();
+        slow.electionTimeout = Duration.ofMillis(1_100);
 
-        assertEquals(
-                3_300_000_000L,
-                CoreLimits.of(Duration.ofSeconds(5), slow).calls().leaderGraceNanos());
+        assertEquals(3_300_000_000L, CoreLimits.of(slow).calls().leaderGraceNanos());
     }
 
     @Test

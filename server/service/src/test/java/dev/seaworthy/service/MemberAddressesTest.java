@@ -11,10 +11,8 @@ import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.transport.HostPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,20 +108,10 @@ class MemberAddressesTest {
     }
 
     private MemberAddresses started(HostPort self, HostPort other, Map<Long, HostPort> routes) {
-        ServiceOptions options = new ServiceOptions(
-                data,
-                HostPort.anyLoopback(),
-                HostPort.anyLoopback(),
-                Map.of(1L, self, 2L, other),
-                Map.of(),
-                Optional.empty(),
-                false,
-                Duration.ofSeconds(30),
-                "test",
-                Optional.empty());
-        ServiceTuning tuning =
-                new ServiceTuning(routes, ServiceTuning.SNAPSHOT_ENTRIES, ServiceTuning.ELECTION_TIMEOUT);
-        MemberAddresses addresses = new MemberAddresses(1, options, tuning, Runnable::run);
+        ServerSettings settings = Servers.alone(data);
+        settings.peers = Map.of(1L, self, 2L, other);
+        settings.peerRoutes = routes;
+        MemberAddresses addresses = new MemberAddresses(1, settings, Runnable::run);
         addresses.setListener(Configuration.ofVoters(List.of(SELF, OTHER)), (now, otherwise) -> {});
         return addresses;
     }

@@ -24,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** An old cluster at revision 4, and a new one on standby that has begun with its snapshot. */
@@ -55,17 +54,7 @@ final class MirroredClusters implements AutoCloseable {
                         FoundingState.Start.after(last),
                         state)
                 .writeTo(data, LogStoreKind.LEVELDB);
-        standby = KvServer.start(new ServiceOptions(
-                data,
-                ANYWHERE,
-                ANYWHERE,
-                Map.of(),
-                Map.of(),
-                Optional.empty(),
-                false,
-                Duration.ofSeconds(20),
-                "test",
-                Optional.empty()));
+        standby = KvServer.start(Servers.alone(data));
         target = client(standby.clientAddress());
     }
 

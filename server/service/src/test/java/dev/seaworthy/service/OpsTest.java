@@ -411,19 +411,10 @@ class OpsTest {
         }
     }
 
-    private ServiceOptions with(OpsOptions ops) {
-        ServiceOptions usual = servers.options(3, Optional.empty(), HostPort.anyLoopback(), false);
-        return new ServiceOptions(
-                usual.data(),
-                usual.listenPeer(),
-                usual.listenClient(),
-                usual.peers(),
-                usual.clients(),
-                usual.tls(),
-                usual.plaintextAnywhere(),
-                usual.requestTimeout(),
-                usual.version(),
-                Optional.of(ops));
+    private ServerSettings with(OpsOptions ops) {
+        ServerSettings usual = servers.options(3, Optional.empty(), HostPort.anyLoopback(), false);
+        usual.ops = Optional.of(ops);
+        return usual;
     }
 
     private void awaitReady(long node) throws Exception {

@@ -74,7 +74,7 @@ class PasswordTest {
     void newPasswordIsHashedWithTheConfiguredCost(@TempDir Path other) throws Exception {
         try (Servers single = new Servers(other, 1, Duration.ofSeconds(20))) {
             single.stop(1);
-            single.start(1, ServiceTuning.DEFAULT.withApi(ApiOptions.DEFAULT.withBcryptCost(11)), null);
+            single.start(1, it -> it.api = ApiOptions.DEFAULT.withBcryptCost(11), null);
             Channel channel = single.channel(single.awaitLeader());
             assertEquals(OK, outcome(channel, "Auth/UserAdd", "name: 'dan' password: 'pw'"));
             StringBuilder backup = new StringBuilder();

@@ -87,7 +87,7 @@ class RefusedClientsTest {
         ours = authority.certificate("ours", HERE, "-1H");
         expired = authority.certificate("expired", HERE, "-9d");
         theirs = new Certificates(home.resolve("theirs")).certificate("theirs", HERE, "-1H");
-        servers = new Servers(home, 1, ServiceOptions.REQUEST_TIMEOUT, Optional.of(ours));
+        servers = new Servers(home, 1, Servers.DEFAULT_TIMEOUT, Optional.of(ours));
         servers.awaitLeader();
     }
 

@@ -25,7 +25,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -154,13 +153,14 @@ class RequestSizeOptionsTest {
 
     @Test
     void electionTimeoutCoversTheReplicationOfTheLargestRequest() {
-        ServiceTuning largest = ServiceTuning.DEFAULT.withApi(ApiOptions.DEFAULT.withMaxRequestBytes(32 * MIB));
-        assertEquals(Duration.ofMillis(2048).toNanos(), largest.limits().electionTimeoutMinNanos());
-        assertEquals(
-                ServiceTuning.ELECTION_TIMEOUT,
-                ServiceTuning.DEFAULT.withApi(RAISED).effectiveElectionTimeout());
-        ServiceTuning quick = new ServiceTuning(Map.of(), 100, Duration.ofMillis(10));
-        assertEquals(Duration.ofMillis(10), quick.effectiveElectionTimeout());
+        ServerSettings settings = new ServerSettings();
+        settings.api = ApiOptions.DEFAULT.withMaxRequestBytes(32 * MIB);
+        assertEquals(Duration.ofMillis(2048).toNanos(), settings.limits().electionTimeoutMinNanos());
+        settings.api = RAISED;
+        assertEquals(ServerSettings.ELECTION_TIMEOUT, settings.effectiveElectionTimeout());
+        settings.api = ApiOptions.DEFAULT;
+        settings.electionTimeout = Duration.ofMillis(10);
+        assertEquals(Duration.ofMillis(10), settings.effectiveElectionTimeout());
     }
 
     @Test
@@ -192,7 +192,7 @@ class RequestSizeOptionsTest {
     }
 
     private void startNode(long node, ApiOptions api) throws IOException {
-        servers.start(node, ServiceTuning.DEFAULT.withApi(api), null);
+        servers.start(node, it -> it.api = api, null);
     }
 
     private void moveLeader(long target) throws InterruptedException {

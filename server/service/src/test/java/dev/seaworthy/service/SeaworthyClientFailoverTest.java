@@ -47,7 +47,7 @@ class SeaworthyClientFailoverTest {
 
     @Test
     void watchLeaseAndLockWaitOutlastTheLeader() throws Exception {
-        try (Servers servers = new Servers(home, 3, ServiceOptions.REQUEST_TIMEOUT)) {
+        try (Servers servers = new Servers(home, 3, Servers.DEFAULT_TIMEOUT)) {
             long leader = servers.awaitLeader();
             BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
             try (SeaworthyClient client = connect(servers, leader, leader % 3 + 1, (leader + 1) % 3 + 1);

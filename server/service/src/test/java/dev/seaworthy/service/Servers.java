@@ -12,7 +12,9 @@ import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.OpsOptions;
 import io.grpc.Channel;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -39,11 +42,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A cluster of servers in this JVM, with loopback sockets, and channels to them. */
 final class Servers implements AutoCloseable {
     static final long CLUSTER = 77;
+    static final Duration DEFAULT_TIMEOUT = new ServerSettings().attemptTimeout;
     private static final int PORTS = 1_000;
     private static final int FIRST_PORT = 15_000 + Integer.getInteger("seaworthy.fork", 0) % 15 * PORTS;
     private static final AtomicInteger PORTS_TRIED =
@@ -147,12 +152,25 @@ final class Servers implements AutoCloseable {
     }
 
     void start(long node, Supplier<StateMachine> machine) throws IOException {
-        start(node, ServiceTuning.DEFAULT, machine);
+        start(node, _ -> {}, machine);
     }
 
-    void start(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
-        ServiceOptions options = options(node, tls, clients.get(node), false);
-        running.put(node, machine == null ? KvServer.start(options, tuning) : KvServer.start(options, tuning, machine));
+    void start(long node, Consumer<ServerSettings> tuning, Supplier<StateMachine> machine) throws IOException {
+        ServerSettings settings = options(node, tls, clients.get(node), false);
+        if (machine != null) {
+            settings.machine = new UserMachine.InMemory(machine.get());
+        }
+        tuning.accept(settings);
+        running.put(node, KvServer.start(settings));
+    }
+
+    /** For the only member of a cluster, on free ports. */
+    static ServerSettings alone(Path data) {
+        ServerSettings settings = new ServerSettings();
+        settings.directory = data;
+        settings.attemptTimeout = Duration.ofSeconds(20);
+        settings.version = "test";
+        return settings;
     }
 
     /** The sum of the series of a gauge, or of a counter without its suffix. */
@@ -206,19 +224,20 @@ final class Servers implements AutoCloseable {
         clients.remove(node);
     }
 
-    ServiceOptions options(long node, Optional<TlsFiles> tls, HostPort listenClient, boolean plaintextAnywhere) {
-        return new ServiceOptions(
-                data(node),
-                peers.get(node),
+    ServerSettings options(long node, Optional<TlsFiles> tls, HostPort listenClient, boolean plaintextAnywhere) {
+        ServerSettings settings = alone(data(node));
+        settings.listenPeer = peers.get(node);
+        settings.peers = Map.copyOf(peers);
+        settings.clients = Map.copyOf(clients);
+        settings.tls = tls;
+        settings.plaintextAnywhere = plaintextAnywhere;
+        settings.attemptTimeout = requestTimeout;
+        settings.ops = Optional.of(new OpsOptions(HostPort.anyLoopback(), false));
+        settings.clientEndpoints = ClientEndpoints.of(
                 listenClient,
-                peers,
-                clients,
                 tls,
-                plaintextAnywhere,
-                requestTimeout,
-                "test",
-                Optional.of(new OpsOptions(HostPort.anyLoopback(), false)),
-                clientsWithoutCertificate);
+                clientsWithoutCertificate ? ClientCertificates.OPTIONAL : ClientCertificates.REQUIRED);
+        return settings;
     }
 
     void stop(long node) {

@@ -9,6 +9,7 @@ import dev.seaworthy.etcd.LeaseLeasesRequest;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("e2e")
 class TokenLifetimeTest {
-    private static final ServiceTuning SHORT_LIVED =
-            ServiceTuning.DEFAULT.withApi(ApiOptions.DEFAULT.withAuthTokenTtl(Duration.ofSeconds(3)));
+    private static final Consumer<ServerSettings> SHORT_LIVED =
+            it -> it.api = ApiOptions.DEFAULT.withAuthTokenTtl(Duration.ofSeconds(3));
 
     /** By then an unused token has expired, even after one extension. */
     private static final long UNUSED_NANOS = Duration.ofSeconds(8).toNanos();

@@ -37,8 +37,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -450,10 +450,10 @@ class WatchAndLeaseTest {
         try (Servers one = new Servers(home.resolve("s"), 1, Duration.ofSeconds(20))) {
             one.awaitLeader();
             one.stop(1);
-            ServiceOptions options = one.options(1, Optional.empty(), one.address(1), false);
-            ServiceTuning often = new ServiceTuning(Map.of(), 1, ServiceTuning.ELECTION_TIMEOUT);
+            ServerSettings options = one.options(1, Optional.empty(), one.address(1), false);
+            options.snapshotEntries = OptionalInt.of(1);
             for (int i = 0; i < 3; i++) {
-                try (KvServer server = KvServer.start(options, often)) {
+                try (KvServer server = KvServer.start(options)) {
                     for (int j = 0; j < 10; j++) {
                         one.kv(server.nodeId())
                                 .put(PutRequest.newBuilder().setKey(text("k")).build());

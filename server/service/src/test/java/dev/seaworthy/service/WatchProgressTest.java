@@ -27,7 +27,7 @@ class WatchProgressTest {
         try (Servers servers = new Servers(home, 1, Duration.ofSeconds(20))) {
             servers.stop(1);
             ApiOptions api = ApiOptions.DEFAULT.withWatchProgressNotifyInterval(Duration.ofMillis(100));
-            servers.start(1, ServiceTuning.DEFAULT.withApi(api), null);
+            servers.start(1, it -> it.api = api, null);
             BlockingClientCall<WatchRequest, WatchResponse> stream =
                     WatchGrpc.newBlockingV2Stub(servers.channel(1)).watch();
             stream.write(WatchRequest.newBuilder()

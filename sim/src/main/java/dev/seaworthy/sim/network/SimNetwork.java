@@ -156,11 +156,6 @@ public final class SimNetwork {
                 && partitions.values().stream().anyMatch(it -> it.cuts(from, to));
     }
 
-    /** Whether a fault may delay a message that is sent now, even beyond its own end. */
-    public boolean isDelayed(int from, int to) {
-        return storms.stream().anyMatch(it -> it.kind() == FaultKind.DELAY && it.affects(from, to));
-    }
-
     /** How long so many bytes need at the bandwidth that a fault of this node leaves its links; 0 without one. */
     public long transmissionNanos(int node, long bytes) {
         return storms.stream()

@@ -19,7 +19,7 @@ public final class RuntimeMarker {
     /** The owner of a log with a user's bare commands. */
     public static final String NODE = "RaftNode";
 
-    /** The owner of a log of a {@code RaftServer}, a {@code KvServer} or {@code seaworthy node}. */
+    /** The owner of a log of a {@code RaftServer} or of {@code seaworthy node}. */
     public static final String SERVER = "RaftServer";
 
     private static final String FILE = "runtime";

@@ -71,10 +71,6 @@ final class RunningHosts {
         return clusterId;
     }
 
-    boolean answers(long nodeId) {
-        return endpoints.containsKey(nodeId);
-    }
-
     /** Whether this very disk answers. */
     boolean contains(Member host) {
         return members.contains(host);

@@ -22,7 +22,6 @@ public final class HostAddresses {
     private final AddressFile file;
     private final Executor files;
     private final Map<Long, HostPort> learned;
-    private final boolean hasFile;
 
     /** The newest that is to be written. */
     private volatile Map<Long, HostPort> toStore;
@@ -34,16 +33,10 @@ public final class HostAddresses {
         this.files = files;
         file = new AddressFile(directory);
         learned = file.read();
-        hasFile = !learned.isEmpty();
         Map<Long, HostPort> all = new TreeMap<>(configured);
         all.put(host.self().nodeId(), own);
         abandoned = file.abandoned(host.self().nodeId(), all);
         publish();
-    }
-
-    /** Whether this release has created the directory, or the cluster has had records. Thread-safe. */
-    public boolean hasFile() {
-        return hasFile;
     }
 
     /** A host that asks to join has been added. */

@@ -68,14 +68,6 @@ public final class EtcdErrors {
 
     private EtcdErrors() {}
 
-    /**
-     * Reports to a member why the request that it has forwarded is rejected, for its log. Not for clients, which
-     * compare the whole text.
-     */
-    public static Status noLeader(String why) {
-        return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
-    }
-
     /** The failure that a client receives for an outcome that is no success. */
     public static StatusRuntimeException failure(Outcome<?> outcome) {
         return outcome instanceof Outcome.Rejected<?> rejected

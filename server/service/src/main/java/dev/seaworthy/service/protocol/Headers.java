@@ -23,11 +23,6 @@ public record Headers(long clusterId, long nodeId, LongSupplier term) {
                 .build();
     }
 
-    /** The revision in the header of a response. */
-    public static long revision(Message response) {
-        return ((ResponseHeader) response.getField(fieldOf(response))).getRevision();
-    }
-
     /** Returns the response with this header. */
     @SuppressWarnings("unchecked") // A builder of M builds an M.
     public static <M extends Message> M addTo(M response, ResponseHeader header) {
