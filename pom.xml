@@ -35,21 +35,17 @@
         <module>engine</module>
         <module>storage</module>
         <module>checker</module>
-        <module>kv</module>
         <module>server/core</module>
         <module>client/core</module>
         <module>sim</module>
-        <module>node</module>
+        <module>server/node</module>
         <module>client/etcd</module>
         <module>client/java</module>
-        <module>typed</module>
+        <module>server/typed</module>
         <module>testing/junit</module>
         <module>server/service</module>
         <module>server/spring</module>
-        <module>testing/sweep</module>
-        <module>testing/zoo</module>
-        <module>testing/campaign</module>
-        <module>testing/torture</module>
+        <module>testing/tools</module>
         <!-- Before cli, whose tests and archive use what it builds, without depending on it. -->
         <module>testing/spark</module>
         <module>cli</module>
@@ -250,22 +246,7 @@
             </dependency>
             <dependency>
                 <groupId>dev.seaworthy</groupId>
-                <artifactId>seaworthy-sweep</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.seaworthy</groupId>
-                <artifactId>seaworthy-zoo</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.seaworthy</groupId>
-                <artifactId>seaworthy-campaign</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.seaworthy</groupId>
-                <artifactId>seaworthy-torture</artifactId>
+                <artifactId>seaworthy-tools</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -36,10 +36,6 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-kv</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-server</artifactId>
         </dependency>
         <dependency>
@@ -73,19 +69,7 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-sweep</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-zoo</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-campaign</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-torture</artifactId>
+            <artifactId>seaworthy-tools</artifactId>
         </dependency>
         <dependency>
             <groupId>info.picocli</groupId>

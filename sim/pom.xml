@@ -27,10 +27,6 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-kv</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-server</artifactId>
         </dependency>
         <dependency>
@@ -74,7 +70,7 @@
     </build>
 
     <profiles>
-        <!-- The storage module's contract of an ordered store, to hold the simulated disk to it, the kv module's
+        <!-- The storage module's contract of an ordered store, to hold the simulated disk to it, the key-value store's
              snapshot helper, and the browser of the checker's page. A quick build compiles no tests. -->
         <profile>
             <id>contract</id>
@@ -93,7 +89,7 @@
                 </dependency>
                 <dependency>
                     <groupId>dev.seaworthy</groupId>
-                    <artifactId>seaworthy-kv</artifactId>
+                    <artifactId>seaworthy-server</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
                     <scope>test</scope>

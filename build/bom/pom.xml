@@ -65,11 +65,6 @@
             </dependency>
             <dependency>
                 <groupId>dev.seaworthy</groupId>
-                <artifactId>seaworthy-kv</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-server</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -10,7 +10,7 @@
     </parent>
     <artifactId>seaworthy-server</artifactId>
     <name>Seaworthy server</name>
-    <description>What a server decides, without clock, thread or network: for production and for simulations.</description>
+    <description>The key-value store and the decisions of a server, without clock, thread or network.</description>
 
     <properties>
         <!-- Without the names of local variables, which keeps the libraries of a service under 20 MB. -->
@@ -26,11 +26,30 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-kv</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-storage</artifactId>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <!-- A test helper that the store's property tests in the sim module also use. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>contract</id>
+                        <goals>
+                            <goal>test-jar</goal>
+                        </goals>
+                        <configuration>
+                            <includes>
+                                <include>**/Snapshots.class</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

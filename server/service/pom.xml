@@ -30,10 +30,6 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-kv</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-server</artifactId>
         </dependency>
         <dependency>

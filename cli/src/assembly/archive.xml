@@ -93,12 +93,6 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>../kv/pom.xml</source>
-            <outputDirectory>maven/dev/seaworthy/seaworthy-kv/${project.version}</outputDirectory>
-            <destName>seaworthy-kv-${project.version}.pom</destName>
-            <fileMode>0644</fileMode>
-        </file>
-        <file>
             <source>../sim/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-sim/${project.version}</outputDirectory>
             <destName>seaworthy-sim-${project.version}.pom</destName>
@@ -111,7 +105,7 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>../node/pom.xml</source>
+            <source>../server/node/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-node/${project.version}</outputDirectory>
             <destName>seaworthy-node-${project.version}.pom</destName>
             <fileMode>0644</fileMode>
@@ -141,7 +135,7 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>../typed/pom.xml</source>
+            <source>../server/typed/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-typed/${project.version}</outputDirectory>
             <destName>seaworthy-typed-${project.version}.pom</destName>
             <fileMode>0644</fileMode>

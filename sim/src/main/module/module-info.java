@@ -2,7 +2,6 @@
 open module dev.seaworthy.sim {
     requires transitive dev.seaworthy.checker;
     requires transitive dev.seaworthy.engine;
-    requires transitive dev.seaworthy.kv;
     requires transitive dev.seaworthy.retry;
     requires transitive dev.seaworthy.server;
     requires transitive dev.seaworthy.storage;

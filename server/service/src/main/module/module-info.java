@@ -1,7 +1,6 @@
 /** The servers. */
 open module dev.seaworthy.service {
     requires transitive dev.seaworthy.client;
-    requires transitive dev.seaworthy.kv;
     requires transitive dev.seaworthy.node;
     requires transitive dev.seaworthy.server;
     requires transitive io.prometheus.metrics.model;

@@ -16,7 +16,7 @@ class BomTest {
 
     /** What is run and not built upon. */
     private static final List<String> NO_LIBRARIES =
-            List.of("bom", "cli", "fuzz", "bench", "peers", "spark", "sweep", "zoo", "campaign", "torture");
+            List.of("bom", "cli", "fuzz", "bench", "peers", "spark", "tools");
 
     @Test
     void bomListsEveryLibraryModule() throws IOException {

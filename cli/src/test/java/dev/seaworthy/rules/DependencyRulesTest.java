@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DependencyRulesTest {
     /**
-     * What each module may use of ours. A module that is not named here fails {@link #everyModuleHasDependencyRules()}.
+     * What each top-level package may use of ours. A module that is not named here fails {@link #everyModuleHasDependencyRules()}.
      */
     private static final Map<String, Set<String>> MODULES = Map.ofEntries(
             entry("bom", Set.of()),
@@ -138,7 +138,7 @@ class DependencyRulesTest {
     @Test
     void everyModuleHasDependencyRules() throws IOException {
         for (String module : Project.modules().keySet()) {
-            assertTrue(MODULES.containsKey(packageOf(module)), "say which modules " + module + " may use");
+            assertTrue(MODULES.keySet().containsAll(packagesOf(module)), "say which modules " + module + " may use");
         }
     }
 
@@ -155,7 +155,7 @@ class DependencyRulesTest {
                             .anyMatch(file -> !file.endsWith("package-info.java"));
             boolean hasClasses = Project.classes().stream()
                     .anyMatch(type -> below(type, Project.BASE)
-                            .filter(packageOf(module)::equals)
+                            .filter(packagesOf(module)::contains)
                             .isPresent());
             assertEquals(hasSources, hasClasses, "sources and classes of module " + module);
             seen += hasClasses ? 1 : 0;
@@ -241,8 +241,13 @@ class DependencyRulesTest {
                 .check(Project.classes());
     }
 
-    private static String packageOf(String module) {
-        return module.equals("spring-boot-starter") ? "spring" : module;
+    private static List<String> packagesOf(String module) {
+        return switch (module) {
+            case "spring-boot-starter" -> List.of("spring");
+            case "server" -> List.of("server", "kv");
+            case "tools" -> List.of("sweep", "zoo", "campaign", "torture");
+            default -> List.of(module);
+        };
     }
 
     /** Every use, in a part of {@code base}, of another part that {@code arrows} does not grant it. */

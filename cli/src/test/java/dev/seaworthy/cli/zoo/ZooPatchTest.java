@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ZooPatchTest {
     private static final String A = "engine/src/main/java/x/A.java";
-    private static final String B = "kv/src/main/java/x/B.java";
+    private static final String B = "storage/src/main/java/x/B.java";
     private static final String TEXT = "one\ntwo\nthree\nfour\nfive\nsix\nseven\neight\nnine\nten\neleven\ntwelve\n";
     private static final String BODY = """
             @@ A
@@ -68,7 +68,7 @@ class ZooPatchTest {
 
     @Test
     void patchFollowsItsClassToAnotherModule() throws Exception {
-        String moved = "kv/src/main/java/x/A.java";
+        String moved = "storage/src/main/java/x/A.java";
         Files.move(home.resolve(A), home.resolve(moved));
 
         assertEquals(Map.of(moved, CHANGED), apply(BODY));
@@ -90,7 +90,7 @@ class ZooPatchTest {
 
     @Test
     void oldTextDecidesBetweenClassesOfOneName() throws Exception {
-        Path namesake = Files.writeString(home.resolve("kv/src/main/java/x/A.java"), "other");
+        Path namesake = Files.writeString(home.resolve("storage/src/main/java/x/A.java"), "other");
         assertEquals(Map.of(A, CHANGED), apply(BODY));
 
         Files.writeString(namesake, TEXT);

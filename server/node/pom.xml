@@ -6,6 +6,7 @@
         <groupId>dev.seaworthy</groupId>
         <artifactId>seaworthy</artifactId>
         <version>0.6.0</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>seaworthy-node</artifactId>
     <name>Seaworthy node</name>

@@ -8,14 +8,12 @@
         <version>0.6.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
-    <artifactId>seaworthy-zoo</artifactId>
-    <name>Seaworthy zoo</name>
-    <description>Planted bugs, mutants and branch coverage, which measure the simulator.</description>
+    <artifactId>seaworthy-tools</artifactId>
+    <name>Seaworthy tools</name>
+    <description>Sweeps of file procedures, planted bugs, mutants, coverage, campaigns, and torture of real processes.</description>
 
     <properties>
-        <module.name>dev.seaworthy.zoo</module.name>
-        <!-- The process that runs mutants reports on its standard output. -->
-        <rules.console.skip>true</rules.console.skip>
+        <module.name>dev.seaworthy.tools</module.name>
     </properties>
 
     <dependencies>
@@ -29,17 +27,39 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-checker</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-server</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-sim</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
-            <artifactId>seaworthy-sweep</artifactId>
+            <artifactId>seaworthy-node</artifactId>
         </dependency>
-        <!-- The simulator runs it, and patches change it. -->
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-etcd</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-client</artifactId>
+        </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-typed</artifactId>
-            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-service</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
@@ -79,6 +99,17 @@
                         <exclude>**/zoo/Declarations*.class</exclude>
                     </excludes>
                 </configuration>
+                <executions>
+                    <execution>
+                        <id>console</id>
+                        <configuration>
+                            <!-- The process that runs mutants reports on its standard output. -->
+                            <excludes>
+                                <exclude>**/mutation/Suite*.class</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>
