@@ -4,6 +4,11 @@ import dev.seaworthy.checker.HistoryFormatException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -23,7 +28,8 @@ final class ByteSource {
 
     private final String name;
     private final InputStream in;
-    private final Utf8Validator watch = new Utf8Validator();
+    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    private final CharBuffer discarded = CharBuffer.allocate(1 << 12);
     private byte[] window;
     private int at;
     private int limit;
@@ -33,7 +39,7 @@ final class ByteSource {
     private boolean ended;
     /** Whether the byte after the window is not valid UTF-8. */
     private boolean damaged;
-    /** The end of the bytes in the window, including those from an invalid one on. */
+    /** The end of the bytes in the window, including an incomplete character, and those from an invalid one on. */
     private int filled;
 
     private boolean tolerant;
@@ -54,7 +60,7 @@ final class ByteSource {
         this.name = name;
         this.in = in;
         this.window = new byte[WINDOW_BYTES];
-        takeIn(0);
+        takeIn();
         if (limit >= BYTE_ORDER_MARK.length && Arrays.equals(window, 0, 3, BYTE_ORDER_MARK, 0, 3)) {
             at = BYTE_ORDER_MARK.length;
             lineStart = at;
@@ -77,9 +83,9 @@ final class ByteSource {
     void setBytes(byte[] bytes, int from, int to, long position) {
         window = bytes;
         at = from;
-        Utf8Validator validator = new Utf8Validator();
-        limit = validator.validUpTo(bytes, from, to);
-        damaged = limit < to || !validator.isBetweenCharacters();
+        limit = from;
+        filled = to;
+        validate();
         line = lineOf(position);
         lineStart = from - (columnOf(position) - 1L);
         continuations = 0;
@@ -104,8 +110,8 @@ final class ByteSource {
     /** The byte after the next one, or {@link #END}. */
     int peekSecond() {
         if (at + 1 >= limit && !ended && !damaged) {
-            window = Arrays.copyOf(window, limit + WINDOW_BYTES);
-            takeIn(limit);
+            window = Arrays.copyOf(window, filled + WINDOW_BYTES);
+            takeIn();
         }
         return at + 1 < limit ? window[at + 1] & 0xFF : END;
     }
@@ -204,24 +210,37 @@ final class ByteSource {
         }
         before += limit;
         at = 0;
-        takeIn(0);
+        // The window may end within a character.
+        filled -= limit;
+        System.arraycopy(window, limit, window, 0, filled);
+        limit = 0;
+        takeIn();
         return peek();
     }
 
-    /** Fills the window from this index to its end. */
-    private void takeIn(int from) {
-        int read;
+    /** Fills the rest of the window. */
+    private void takeIn() {
         try {
-            read = in.readNBytes(window, from, window.length - from);
+            filled += in.readNBytes(window, filled, window.length - filled);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        filled = from + read;
         ended = filled < window.length;
-        limit = filled;
         if (tolerated == null) {
-            limit = watch.validUpTo(window, from, filled);
-            damaged = limit < filled || ended && !watch.isBetweenCharacters();
+            validate();
+        } else {
+            limit = filled;
         }
+    }
+
+    /** Advances the limit over all whole and valid characters. */
+    private void validate() {
+        ByteBuffer bytes = ByteBuffer.wrap(window, limit, filled - limit);
+        CoderResult result;
+        do {
+            result = decoder.reset().decode(bytes, discarded.clear(), ended);
+        } while (result.isOverflow());
+        limit = bytes.position();
+        damaged = result.isError();
     }
 }

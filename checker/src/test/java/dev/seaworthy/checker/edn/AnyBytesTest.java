@@ -104,9 +104,9 @@ class AnyBytesTest {
 
     @Test
     void invalidUtf8IsRefusedWithItsPosition() {
-        assertEquals("3:7", placeOfBadByte("; é\n\n ab c", new byte[] {(byte) 0xC3, '('}));
+        assertEquals("3:6", placeOfBadByte("; é\n\n ab c", new byte[] {(byte) 0xC3, '('}));
         assertEquals("1:3", placeOfBadByte("[ ", new byte[] {(byte) 0xC0, (byte) 0x80}));
-        assertEquals("1:4", placeOfBadByte("; ", new byte[] {(byte) 0xED, (byte) 0xA0, (byte) 0x80}));
+        assertEquals("1:3", placeOfBadByte("; ", new byte[] {(byte) 0xED, (byte) 0xA0, (byte) 0x80}));
         assertEquals("1:3", placeOfBadByte("; ", new byte[] {(byte) 0xF5}));
         assertEquals("1:70003", placeOfBadByte("; " + "é".repeat(70_000), new byte[] {(byte) 0x80}));
     }

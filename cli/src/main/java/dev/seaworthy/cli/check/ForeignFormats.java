@@ -22,6 +22,7 @@ final class ForeignFormats {
             new Format("JEPSEN", "Jepsen's binary store: give the history.edn beside it"),
             new Format("PK\\x03\\x04", "a zip archive: extract the history first"),
             new Format("\\x28\\xB5\\x2F\\xFD|\\xFD7zXZ|BZh\\d", "compressed, but not with gzip: decompress it first"),
+            new Format("(\\x00[^\\x00]){4}|([^\\x00]\\x00){4}", "UTF-16 without a byte order mark: save it as UTF-8"),
             new Format("(?!.*:process ).*:valid\\? ", "the results of a Jepsen test: give the history.edn beside it"),
             new Format(
                     "(?=.*\"ClientId\")(?=.*\"Input\")",
